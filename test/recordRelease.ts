@@ -1,3 +1,4 @@
+import { ensureTools } from "../toolchain/buildTools";
 import { ensure, pulumiPieces } from "../toolchain/ensure";
 import { runMain } from "../toolchain/runMain";
 import { recordRelease } from "./support/engine/release";
@@ -8,6 +9,7 @@ runMain(async () => {
     if (!version) {
         throw new Error("give the version: npm run test:record-release -- 0.2.0");
     }
+    ensureTools(["sshd", "ssh-keygen"]);
     await ensure(...pulumiPieces);
     await recordRelease(version);
     return 0;

@@ -11,6 +11,9 @@ import { assertGolden } from "../support/golden";
 /** Versions for which there is a recorded state. CONTRIBUTING.md explains how a release adds its state. */
 const releases = readdirSync(join(projectFolder, "test", "fixtures")).map((file) => file.replace(".json.br", ""));
 
+/** `prepare` brings the new scripts. After these versions, the node's settings change too. */
+const stepsOnWorker: Record<string, string[]> = { "0.1.0": ["prepare", "maintain"], "0.2.0": ["prepare", "maintain"] };
+
 for (const version of releases) {
     describe(`first 'pulumi up' after an update from version ${version}`, function () {
         this.timeout(300_000);
@@ -31,9 +34,9 @@ for (const version of releases) {
             );
         });
 
-        it("neither joins nor removes a worker, whose steps get another type, and plans no further changes", () => {
+        it("neither joins nor removes a worker, and plans no further changes", () => {
             cluster.stack.upOrThrow();
-            assert.deepEqual(cluster.hosts.stepsOn("127.0.0.21"), ["prepare", "maintain"]);
+            assert.deepEqual(cluster.hosts.stepsOn("127.0.0.21"), stepsOnWorker[version] ?? ["prepare"]);
             assert.deepEqual(cluster.stack.plan(), []);
         });
     });

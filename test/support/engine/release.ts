@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliCompressSync, brotliDecompressSync, constants } from "node:zlib";
+import { shortDigest } from "../../../components/hostFiles/shortDigest";
 import { projectFolder } from "../../../toolchain/projectState";
 import { StandInCluster } from "./standInCluster";
 
@@ -19,11 +20,16 @@ interface Release {
 
 const stackName = "release";
 
+/** Fixed, because it is part of the digests in the state. With another port, every step would run again. */
+const sshPort = 22022;
+
+const digestOfKey = ({ hostKey }: Access) => shortDigest(hostKey.split(" ", 2).join(" "));
+
 const fileOf = (version: string) => join(projectFolder, "test", "fixtures", `${version}.json.br`);
 
 /** Saves the state that this version leaves after the first `pulumi up`, for tests of later versions. */
 export async function recordRelease(version: string): Promise<void> {
-    const cluster = await StandInCluster.start(stackName);
+    const cluster = await StandInCluster.start(stackName, ".", sshPort);
     try {
         cluster.configure(cluster.config());
         cluster.stack.upOrThrow();
@@ -43,7 +49,7 @@ export async function recordRelease(version: string): Promise<void> {
 /** Stack on running simulated hosts with the state and configuration of that release. */
 export async function stackOfRelease(version: string): Promise<StandInCluster> {
     const { access, state } = JSON.parse(brotliDecompressSync(readFileSync(fileOf(version))).toString()) as Release;
-    const cluster = await StandInCluster.start(stackName);
+    const cluster = await StandInCluster.start(stackName, ".", sshPort);
     cluster.configure(cluster.config());
     cluster.stack.import(JSON.stringify(replace(state, access, accessOf(cluster))));
     return cluster;
@@ -65,6 +71,9 @@ function replace(value: unknown, from: Access, to: Access): unknown {
     }
     if (Array.isArray(value)) {
         return value.map((one) => replace(one, from, to));
+    }
+    if (value === digestOfKey(from)) {
+        return digestOfKey(to);
     }
     if (typeof value === "string") {
         // The list of all hosts contains their ports.

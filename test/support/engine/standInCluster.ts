@@ -10,8 +10,8 @@ export class StandInCluster {
     ) {}
 
     /** @param program folder of the Pulumi program in the project */
-    static async start(name: string, program?: string): Promise<StandInCluster> {
-        return new StandInCluster(await StandInHosts.start(), new TestStack(name, program));
+    static async start(name: string, program?: string, port?: number): Promise<StandInCluster> {
+        return new StandInCluster(await StandInHosts.start(port), new TestStack(name, program));
     }
 
     /** Configuration with masters m1… and workers w1… on loopback addresses. */

@@ -24,7 +24,7 @@ export class StandInHosts {
         private readonly sshd: ChildProcess,
     ) {}
 
-    static async start(): Promise<StandInHosts> {
+    static async start(fixedPort?: number): Promise<StandInHosts> {
         const folder = mkdtempSync(join(tmpdir(), "stand-in-hosts-"));
         const key = (name: string, type = "ed25519") => {
             execFileSync("ssh-keygen", ["-q", "-t", type, "-N", "", "-C", name, "-f", join(folder, name)]);
@@ -37,7 +37,7 @@ export class StandInHosts {
             join(folder, "authorized"),
             readFileSync(`${login}.pub`, "utf8") + readFileSync(`${next}.pub`, "utf8"),
         );
-        const port = await freePort("0.0.0.0");
+        const port = fixedPort ?? (await freePort("0.0.0.0"));
         const adopted = new HostFolder();
         writeFileSync(join(folder, "sshd_config"), configuration(port, folder, hostKeys, adopted.path));
         mkdirSync("/run/sshd", { recursive: true });
