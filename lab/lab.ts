@@ -131,8 +131,8 @@ export class Lab {
     async down(say: Say = () => {}): Promise<void> {
         requireLabMachine(this.folder);
         await this.locked(say, async () => {
-            const owner = this.foreignOwner();
-            if (owner && isLabAlive(this.name)) {
+            const owner = this.runningElsewhere();
+            if (owner) {
                 throw new Error(
                     `The lab "${this.name}" that runs on this machine belongs to ${owner}. Take it down there.`,
                 );
@@ -212,6 +212,11 @@ export class Lab {
             const booted = statSync(join(this.folder, "hosts", name, "run", "boot_id")).mtimeMs;
             return { ...facts, on: true, uptime: (Date.now() - booted) / 1000, memory: memoryOf(this.name, name) };
         });
+    }
+
+    /** Returns the folder of another checkout's lab of this name, if that one runs. */
+    runningElsewhere(): string | undefined {
+        return isLabAlive(this.name) ? this.foreignOwner() : undefined;
     }
 
     private async boot(host: string, say: Say): Promise<void> {

@@ -8,8 +8,8 @@ import { contentOf } from "./contentOf";
 const registry = "/run/kubeadm-ha-lab";
 
 /** The default lab. It always has the same addresses. */
-const devLab = "dev";
-const devSubnet = "10.77.0";
+export const devLab = "dev";
+export const devSubnet = "10.77.0";
 const otherSubnets = Array.from({ length: 63 }, (_, index) => `10.77.${index + 1}`);
 
 export interface Registration {

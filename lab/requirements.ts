@@ -1,38 +1,51 @@
-import { existsSync, readFileSync } from "node:fs";
 import { ensureTools } from "../toolchain/buildTools";
-
-const instead = "List your own hosts in a stack file instead; README.md shows how.";
+import { Machine } from "./machine";
 
 /** Throws an error if this machine cannot run a lab. Installs missing tools. */
 export function requireLabMachine(folder: string): void {
-    if (process.platform !== "linux") {
-        throw new Error(`A lab needs Linux, and this is ${process.platform}. ${instead}`);
-    }
-    if (process.getuid?.() !== 0) {
+    refuseMachine(labProblems(new Machine(), folder));
+    ensureTools(["filefrag", "ip", "nsenter", "ssh", "ssh-keygen"]);
+}
+
+/** Throws one error that lists all problems, if there are any. */
+export function refuseMachine(problems: string[]): void {
+    if (problems.length > 0) {
         throw new Error(
-            "A lab needs root: its hosts have their own namespaces, mounts and network. " +
-                `Run this as root (sudo). ${instead}`,
+            `This machine cannot run the lab:\n${problems.map((problem) => `  - ${problem}\n`).join("")}` +
+                "Cannot change this? List your own hosts in a stack file instead; README.md shows how.",
         );
     }
-    const missing = ["cgroup", "overlay"].filter(
-        (type) => !new RegExp(`\\b${type}2?$`, "m").test(readFileSync("/proc/filesystems", "utf8")),
-    );
+}
+
+/** Returns all reasons why no host could boot with its disk in this folder. */
+export function labProblems(machine: Machine, folder: string): string[] {
+    if (machine.platform !== "linux") {
+        return [`A lab needs Linux, and this is ${machine.platform}.`];
+    }
+    const problems: string[] = [];
+    if (!machine.isRoot) {
+        problems.push(
+            "A lab needs root: its hosts have their own namespaces, mounts and network. Run this as root (sudo).",
+        );
+    }
+    const missing = ["cgroup", "overlay"].filter((type) => !machine.hasFileSystem(type));
     if (missing.length > 0) {
-        throw new Error(
-            `A lab needs a kernel with ${missing.join(" and ")} file systems, which this one lacks. ${instead}`,
+        problems.push(
+            `A lab needs a kernel with ${missing.join(" and ")} file systems, which this one lacks. ` +
+                "Boot your distribution's standard kernel.",
         );
     }
-    if (!existsSync("/sys/fs/cgroup/cgroup.controllers") && !existsSync("/sys/fs/cgroup/systemd/cgroup.procs")) {
-        throw new Error(
-            "A lab needs control groups mounted at /sys/fs/cgroup " +
-                `(version 2, or version 1 with the hierarchy "systemd"). ${instead}`,
+    if (!machine.hasControlGroups()) {
+        problems.push(
+            "A lab needs control groups. Mount them at /sys/fs/cgroup " +
+                '(version 2, or version 1 with the hierarchy "systemd").',
         );
     }
     if (/[\s:,"\\]/.test(folder)) {
-        throw new Error(
+        problems.push(
             "The path of the hosts' disks must not contain a blank, colon, comma, quote or backslash, because " +
                 `overlay mounts do not support them: ${folder}. Move the checkout.`,
         );
     }
-    ensureTools(["filefrag", "ip", "nsenter", "ssh", "ssh-keygen"]);
+    return problems;
 }

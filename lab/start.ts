@@ -1,19 +1,45 @@
 import { spawn } from "node:child_process";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { cacheRoot } from "../toolchain/cache";
 import { inWords } from "../toolchain/duration";
 import { ensure, pulumiPieces } from "../toolchain/ensure";
+import { helpIfAsked } from "../toolchain/parseRequest";
+import { pieceNamed, piecePlaces } from "../toolchain/piecePlaces";
+import { pieces } from "../toolchain/pieces";
 import { projectFolder } from "../toolchain/projectState";
 import { runMain } from "../toolchain/runMain";
 import { Lab } from "./lab";
 import { defaultHosts } from "./labHosts";
+import { Machine } from "./machine";
+import { preflight } from "./preflight";
+import { devLab } from "./registry";
+import { refuseMachine } from "./requirements";
+
+const usage = `Usage: npm start
+
+Creates a highly available cluster on this machine. It needs Linux and root.
+
+  1. Checks the machine, and lists all problems.
+  2. Downloads Pulumi and Kubernetes, or builds them, in ${cacheRoot()} (KUBEADM_HA_CACHE).
+  3. Starts the lab's hosts: ${defaultHosts.join(" ")}.
+  4. Runs pulumi up with Pulumi.dev.yaml, and waits until the nodes are Ready.
+
+You can run it again at any time: it continues where it stopped.
+To remove the cluster: npm run pulumi -- destroy, then npm run lab -- down. More: docs/lab.md`;
+
+const toolchain = [...pulumiPieces, "lab-rootfs", "bundle"];
 
 /**
  * npm start: sets up the toolchain, the lab and a highly available cluster on a machine that has none of them.
  * Can be run again at any time: existing parts stay as they are.
  */
 async function main(): Promise<void> {
-    await stage("Toolchain", () => ensure(...pulumiPieces, "lab-rootfs", "bundle"));
-    await stage("Lab", () => Lab.open("dev").up(defaultHosts, console.log));
+    helpIfAsked(usage);
+    const lab = Lab.open(devLab);
+    checkMachine(lab);
+    await stage("Toolchain", () => ensure(...toolchain));
+    await stage("Lab", () => lab.up(defaultHosts, console.log));
     await npmRun("pulumi", ["stack", "select", "dev", "--create"]);
     await stage("Cluster", () => npmRun("pulumi", ["up", "--yes", "--skip-preview"]));
     await stage("Nodes become Ready", () =>
@@ -21,6 +47,20 @@ async function main(): Promise<void> {
     );
     await npmRun("kubectl", ["get", "nodes", "-o", "wide"]);
     console.log(whatNext);
+}
+
+function checkMachine(lab: Lab): void {
+    const { problems, warnings } = preflight(new Machine(), {
+        labFolder: lab.folder,
+        labExists: existsSync(lab.folder),
+        runningElsewhere: lab.runningElsewhere(),
+        cacheFolder: cacheRoot(),
+        toolchainExists: toolchain.every((name) => existsSync(piecePlaces(pieceNamed(name, pieces), pieces).finished)),
+    });
+    for (const warning of warnings) {
+        console.error(`Warning: ${warning}`);
+    }
+    refuseMachine(problems);
 }
 
 async function stage(title: string, work: () => Promise<unknown>): Promise<void> {
