@@ -5,6 +5,9 @@ import { dirname, join } from "node:path";
 /** Folder of the clone, or of the installed npm package. */
 export const projectFolder = dirname(__dirname);
 
+/** The configuration of the lab's stack. */
+export const devStackFile = join(projectFolder, "Pulumi.dev.yaml");
+
 /** Whether this is a clone. The npm package has no toolchain and no lab: it uses the user's Pulumi CLI. */
 export const isClone = existsSync(join(projectFolder, "package-lock.json"));
 
@@ -19,7 +22,7 @@ export function stateFolder(): string {
 export function ensureProjectState(): void {
     mkdirSync(join(stateFolder(), "pulumi"), { recursive: true, mode: 0o700 });
     if (madePassphrase(join(stateFolder(), "passphrase"))) {
-        dropSaltOfAnotherPassphrase(join(projectFolder, "Pulumi.dev.yaml"));
+        dropSaltOfAnotherPassphrase(devStackFile);
     }
 }
 
@@ -43,13 +46,13 @@ function madePassphrase(file: string): boolean {
 }
 
 /**
- * Removes the engine's salt from a stack's config after a new passphrase was created. The salt belongs to the lost one,
- * and every command would fail with "incorrect passphrase". Keeps a config that contains secrets.
+ * Removes the engine's salt from a stack's config, unless that contains secrets. The salt belongs to one checkout's
+ * passphrase. With any other, every command would fail with "incorrect passphrase".
  */
 export function dropSaltOfAnotherPassphrase(config: string): void {
     const text = existsSync(config) ? readFileSync(config, "utf8") : "";
     const without = text.replace(/^encryptionsalt:.*\n?/m, "");
-    if (without !== text && !/^\s*secure:/m.test(text)) {
+    if (without !== text && !/\bsecure"?:/.test(text)) {
         writeFileSync(config, without);
     }
 }

@@ -1,6 +1,6 @@
 import { clearInterruptedRun } from "./interruptedRun";
 import { preparePulumi } from "./preparePulumi";
-import { projectFolder } from "./projectState";
+import { devStackFile, dropSaltOfAnotherPassphrase, projectFolder } from "./projectState";
 import { runPulumi, selectDevStack } from "./pulumiCommand";
 import { runMain } from "./runMain";
 
@@ -10,9 +10,20 @@ import { runMain } from "./runMain";
 async function main(): Promise<number> {
     const args = process.argv.slice(2);
     const environment = await preparePulumi({ preview: args.includes("preview") });
-    selectDevStack(args, environment);
-    clearInterruptedRun(args, environment, projectFolder, console.error);
-    return runPulumi(args, environment);
+    // The engine writes the salt into the lab's stack file, which is in git. The copy in the state is enough.
+    const usesLabBackend = process.env.PULUMI_BACKEND_URL === undefined;
+    if (usesLabBackend) {
+        environment.PULUMI_FALLBACK_TO_STATE_SECRETS_MANAGER ??= "true";
+    }
+    try {
+        selectDevStack(args, environment);
+        clearInterruptedRun(args, environment, projectFolder, console.error);
+        return await runPulumi(args, environment);
+    } finally {
+        if (usesLabBackend) {
+            dropSaltOfAnotherPassphrase(devStackFile);
+        }
+    }
 }
 
 runMain(main);
