@@ -17,6 +17,9 @@ export interface Registered {
 
 const privateKey = "-----BEGIN OPENSSH PRIVATE KEY-----";
 
+/** Names of the certificates that the components parse, so a placeholder does not do. */
+const parsedCertificate = /-(ca|etcd-(peer|server|healthcheck-client))$/;
+
 let latest: Registered[] = [];
 
 /** Resources from the last call of `register`, even if it failed. */
@@ -33,7 +36,7 @@ export async function register(...clusters: [string, KubeadmClusterArgs][]): Pro
             latest.push({ type, name, inputs, ignoreChanges: ignored.get(`${type} ${name}`) ?? [] });
             const pem = {
                 privateKeyPem: name.endsWith("kubernetes-ca-key") ? testCa.privateKey : `${name} PRIVATE KEY`,
-                certPem: name.endsWith("-ca") ? testCa.certificate : `${name} CERTIFICATE`,
+                certPem: parsedCertificate.test(name) ? testCa.certificate : `${name} CERTIFICATE`,
                 publicKeyPem: `${name} PUBLIC KEY`,
             };
             const signed = type === "command:local:Command" ? { stdout: `${name} CERTIFICATE` } : {};
