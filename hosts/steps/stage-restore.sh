@@ -18,6 +18,7 @@ end_staging() {
 receive_files
 . /run/kubeadm-ha/restore.conf
 trap end_staging EXIT
+if [ -e "$restoring/replaced" ]; then start_kubelet; fi # a `restore` that was killed has left it stopped
 find_leader
 unfinished=no
 if is_unfinished; then unfinished=yes; fi
