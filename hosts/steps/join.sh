@@ -88,6 +88,13 @@ wait_for_earlier_masters() {
 
 votes() { etcdctl member list | awk -F', ' -v name="$1" '$3 == name && $6 == "false" { found = 1 } END { exit !found }'; }
 
+# A `leave` that was killed could not uncordon the node, and the user has put the host back into the configuration.
+uncordon_after_leave() {
+  [ -e "$leave_cordon_marker" ] || return 0
+  run kubectl --kubeconfig "$kubelet_kubeconfig" --request-timeout=30s uncordon "$NODE_NAME" || die "the node could not be uncordoned"
+  rm -f "$leave_cordon_marker"
+}
+
 is_stacked_master() { [ "$ROLE" = master ] && [ "$ETCD" = stacked ]; }
 
 receive_file
@@ -95,7 +102,9 @@ refuse_other_cluster
 if is_joined; then
   create_missing_node
   refuse_evicted
+  bring_back_api_server # of a `leave` that was killed
   verify
+  uncordon_after_leave
   say "is a node already"
   exit 0
 fi

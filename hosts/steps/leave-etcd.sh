@@ -6,7 +6,9 @@ set -euo pipefail
 . "$STEP_LIB/etcd/leadership.sh"
 . /etc/kubeadm-ha/host.conf
 
-if is_member; then
+if is_removed_member; then
+  say "etcd has removed its member already" # this step was interrupted, and a removed member answers nobody
+elif is_member; then
   refuse_loss_of_quorum
   move_leadership_away || die "etcd's leadership could not be handed over"
   say "leaves etcd"

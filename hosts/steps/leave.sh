@@ -29,11 +29,15 @@ end_api_server() {
 
 member_answers() { etcd_runs && etcd_pod='' etcdctl endpoint health >/dev/null 2>&1; }
 
-# Checks whether a master's join has failed after kubeadm had written the kubeconfigs. It may then be a member of etcd.
-has_half_joined() { ! is_joined && [ "$ROLE" = master ] && [ -e "$attempt_marker" ] && [ -s /etc/kubernetes/admin.conf ]; }
+# Checks whether a join has failed after kubeadm had written the kubeconfigs. A master may then be a member of etcd, and a
+# worker may have a Node.
+has_half_joined() {
+  ! is_joined && [ -e "$attempt_marker" ] || return 1
+  if [ "$ROLE" = master ]; then [ -s /etc/kubernetes/admin.conf ]; else is_registered; fi
+}
 
 # kubeadm adds the member before it writes the static pod.
-has_etcd_member() { [ -e /etc/kubernetes/manifests/etcd.yaml ] || { has_half_joined && [ "$ETCD" = stacked ]; }; }
+has_etcd_member() { [ -e /etc/kubernetes/manifests/etcd.yaml ] || { [ "$ROLE" = master ] && has_half_joined && [ "$ETCD" = stacked ]; }; }
 
 # Without kubelet, an evicted pod would stay for ever. The cluster deletes the pods when this host's Node is deleted.
 stop_pods_without_kubelet() {
@@ -51,7 +55,7 @@ before=''
 # If the node cannot leave, it takes pods again: the user may keep it.
 finish() {
   bring_back_api_server
-  if [ "$before" = open ]; then run kube --request-timeout=30s uncordon "$NODE_NAME" || true; fi
+  if [ "$before" = open ]; then { run kube --request-timeout=30s uncordon "$NODE_NAME" && rm -f "$leave_cordon_marker"; } || true; fi
   remove_identity
 }
 
@@ -71,6 +75,7 @@ if has_etcd_member; then
 fi
 # Empty if an interrupted leave has deleted the Node. Then kubelet must not start, because it would create the Node again.
 before=$(openness 2>>"$STEP_LOG") || true
+if [ "$before" = open ]; then touch "$leave_cordon_marker" && sync "$leave_cordon_marker"; fi
 if [ "$ROLE" = worker ] && [ -n "$before" ] && ! kubelet_works; then
   stop_pods_without_kubelet
 else

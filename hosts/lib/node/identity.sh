@@ -161,7 +161,7 @@ attempt_cut_off() { [ -e "$attempt_marker" ] && ! attempt_finished; }
 # too: they hold the Secrets of a cluster that this host no longer belongs to.
 remove_markers() {
   local folder=/var/lib/kubeadm-ha
-  rm -rf "$joined_marker" "$attempt_marker" "$folder"/{previous-server,upgrade,upgrade.first,last-upgrade,containerd-upgrade,containerd-config-found,before-change,rotation,expired,restoring,kept-settings,kept-settings.new,snapshots,etcd-peers,drained,coredns-patch.json} "$folder"/etcd-before-recovery-*
+  rm -rf "$joined_marker" "$attempt_marker" "$folder"/{previous-server,upgrade,upgrade.first,last-upgrade,containerd-upgrade,containerd-config-found,before-change,rotation,expired,restoring,kept-settings,kept-settings.new,snapshots,etcd-peers,drained,cordoned-to-leave,coredns-patch.json} "$folder"/etcd-before-recovery-*
 }
 
 # All users may see that the marker exists: components/ssh/host.ts checks it without root.

@@ -11,6 +11,8 @@ readonly lib_node=1
 
 # Exists while the configuration says `drained`.
 readonly drained_marker=/var/lib/kubeadm-ha/drained
+# Exists if the step `leave` has cordoned the node, and not the user.
+readonly leave_cordon_marker=/var/lib/kubeadm-ha/cordoned-to-leave
 
 api_server_ready() { answers https://127.0.0.1:6443/readyz || answers "https://[::1]:6443/readyz"; }
 
