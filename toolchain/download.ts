@@ -5,7 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { ensureTools } from "./buildTools";
 import { type Checksum, checksumFault } from "./checksum";
 import { commandOnPath } from "./commandOnPath";
-import { SourceRefused } from "./piece";
+import { SourceRefused, Unreachable } from "./piece";
 
 const attempts = 4;
 /** Short, so that an unreachable host costs seconds, not minutes. */
@@ -52,7 +52,9 @@ async function fetchPatiently(url: string, partial: string, headers: string | un
             return;
         }
         if (isFinal(ending) || (attempt === attempts && ending.httpCode === 0)) {
-            throw new SourceRefused(`${url} cannot be downloaded: ${ending.words}`);
+            // A status below 400 is that of a redirect to a host that did not answer.
+            const Reason = ending.httpCode < 400 ? Unreachable : SourceRefused;
+            throw new Reason(`${url} cannot be downloaded: ${ending.words}`);
         }
         if (attempt === attempts) {
             throw new Error(`the download of ${url} failed ${attempts} times, the last time with: ${ending.words}`);

@@ -3,6 +3,7 @@ import { chmodSync, cpSync, existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { cacheRoot } from "./cache";
 import { commandOnPath } from "./commandOnPath";
+import { sharedFlags } from "./goFlags";
 import { unpackPublished } from "./officialDownload";
 import { type Piece, type Source, SourceRefused, type Workshop } from "./piece";
 
@@ -40,7 +41,7 @@ function goEnvironment(toolchain: string): Record<string, string> {
         GO111MODULE: "on",
         GOARCH: "",
         GOCACHE: join(cacheRoot(), "go-build"),
-        GOFLAGS: "-buildvcs=false -modcacherw",
+        GOFLAGS: sharedFlags,
         GOMODCACHE: join(cacheRoot(), "go-mod"),
         GOOS: "",
         GOTOOLCHAIN: toolchain,
@@ -95,7 +96,8 @@ function moduleProxy(): Source {
 
 async function fetchedToolchain(bootstrap: string, workshop: Workshop): Promise<string> {
     const module = `golang.org/toolchain@v0.0.1-go${goVersion}.${platform()}`;
-    const env = { ...goEnvironment("local"), GOCACHE: join(workshop.scratch, "go-build") };
+    // An old Go cannot read quoted flags.
+    const env = { ...goEnvironment("local"), GOFLAGS: "-modcacherw", GOCACHE: join(workshop.scratch, "go-build") };
     await workshop.run(bootstrap, ["mod", "download", module], { cwd: workshop.scratch, env });
     return join(cacheRoot(), "go-mod", module);
 }

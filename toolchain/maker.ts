@@ -2,10 +2,13 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync
 import { dirname } from "node:path";
 import { ensureTools } from "./buildTools";
 import { inWords } from "./duration";
-import { goCommand, goPiece } from "./go";
+import { removeFetchedModules } from "./fetchedModules";
+import { type GoCommand, goCommand, goPiece } from "./go";
 import { withLock } from "./lock";
-import { type Piece, type Source, SourceRefused } from "./piece";
+import { NotInstalled, type Piece, type Source, SourceRefused, Unreachable } from "./piece";
 import { pieceNamed, piecePlaces } from "./piecePlaces";
+import { Progress } from "./progress";
+import { showProgress } from "./progressLine";
 import { createWorkshop } from "./workshop";
 
 /** A finished piece, and how it was made. */
@@ -14,7 +17,7 @@ export interface Made {
     folder: string;
     /** Title of the source that it came from. */
     source: string;
-    /** Time that it took to make. */
+    /** Time that it took to make, without the wait for earlier pieces. */
     seconds: number;
     /** Whether it was made just now, not found in the cache. */
     fresh: boolean;
@@ -22,16 +25,32 @@ export interface Made {
 
 type Say = (words: string) => void;
 
+/** What the pieces that are made together share. */
+interface Run {
+    all: Piece[];
+    missing: Piece[];
+    /** Prints a message, unless it was printed before. */
+    say: Say;
+    progress: Progress;
+    /** Aborted by the first failure. */
+    signal: AbortSignal;
+    go?: Promise<GoCommand>;
+}
+
 /**
  * Makes the missing pieces among `wanted`, after the pieces that they depend on, and returns all of `wanted`.
  * If none is missing, it only checks for files: it starts no process, opens no connection and prints nothing.
  */
 export async function ensurePieces(wanted: Piece[], all: Piece[], say: Say = console.error): Promise<Made[]> {
-    const needed = inOrder(wanted, all);
+    // Pieces wait for earlier ones while they hold their locks, so all processes must agree on the order.
+    const needed = inOrder(
+        [...wanted].sort((one, other) => all.indexOf(one) - all.indexOf(other)),
+        all,
+    );
     const missing = needed.filter((piece) => !existsSync(piecePlaces(piece, all).finished));
-    for (const [index, piece] of missing.entries()) {
-        say(`[${index + 1}/${missing.length}] ${piece.name} ${piece.version}`);
-        await ensurePiece(piece, all, missing, (words) => say(`      ${words}`));
+    if (missing.length > 0) {
+        await makeTogether(missing, all, say);
+        removeFetchedModules();
     }
     for (const piece of needed) {
         piece.place?.(piecePlaces(piece, all).finished);
@@ -52,18 +71,60 @@ function inOrder(wanted: Piece[], all: Piece[]): Piece[] {
     return [...ordered];
 }
 
-/** Makes one piece, unless another process does so first. `missing`: all pieces that this run has to make. */
-async function ensurePiece(piece: Piece, all: Piece[], missing: Piece[], say: Say): Promise<string> {
-    const places = piecePlaces(piece, all);
+/** Makes pieces side by side. Those that are compiled take turns at the compiler. Throws the first failure. */
+async function makeTogether(missing: Piece[], all: Piece[], print: Say): Promise<void> {
+    const progress = new Progress(missing.map(titleOf));
+    const line = showProgress(() => progress.line(), print);
+    const failed = new AbortController();
+    const run: Run = { all, missing, progress, say: withoutRepeats(line.say), signal: failed.signal };
+    run.say(`Making ${missing.map(({ name }) => name).join(", ")}`);
+    const making = new Map<Piece, Promise<unknown>>();
+    const ended = (pieces: Piece[]) => Promise.all(pieces.map((piece) => making.get(piece)));
+    for (const piece of missing) {
+        const turn = ended(missing.filter(({ buildTools }) => buildTools.includes("go")));
+        const dependencies = ended((piece.dependsOn ?? []).map((name) => pieceNamed(name, all)));
+        making.set(
+            piece,
+            dependencies
+                .then(() => ensurePiece(piece, run, turn))
+                .catch((error) => failed.abort(error))
+                .finally(() => progress.finish(titleOf(piece))),
+        );
+    }
+    await ended(missing);
+    line.close();
+    failed.signal.throwIfAborted();
+}
+
+function withoutRepeats(say: Say): Say {
+    const said = new Set<string>();
+    return (words) => {
+        if (!said.has(words)) {
+            said.add(words);
+            say(words);
+        }
+    };
+}
+
+function titleOf({ name, version }: Piece): string {
+    return `${name} ${version}`;
+}
+
+/** Makes one piece, unless another process does so first. It compiles nothing before `turn` is fulfilled. */
+async function ensurePiece(piece: Piece, run: Run, turn?: Promise<unknown>): Promise<string> {
+    const places = piecePlaces(piece, run.all);
+    const say: Say = (words) => run.say(`${titleOf(piece)}: ${words}`);
     const waiting = (pid: number) =>
         say(`waits for process ${pid}, which is making it; to follow its progress: tail -f ${places.log}`);
     await withLock(places.lock, waiting, async () => {
         if (existsSync(places.finished)) {
-            say("was made by another process");
             return;
         }
-        const started = Date.now();
-        const source = await firstWilling(piece, all, missing, say);
+        let started = Date.now();
+        void turn?.then(() => {
+            started = Date.now();
+        });
+        const source = await firstWilling(piece, run, turn);
         const seconds = (Date.now() - started) / 1000;
         mkdirSync(dirname(places.finished), { recursive: true });
         mkdirSync(dirname(places.history), { recursive: true });
@@ -93,43 +154,51 @@ function moveIntoPlace(unfinished: string, finished: string): void {
 }
 
 /** Tries the sources in their order and returns the one that filled the unfinished folder. */
-async function firstWilling(piece: Piece, all: Piece[], missing: Piece[], say: Say): Promise<Source> {
-    const { unfinished, log } = piecePlaces(piece, all);
+async function firstWilling(piece: Piece, run: Run, turn?: Promise<unknown>): Promise<Source> {
+    const { unfinished, log } = piecePlaces(piece, run.all);
     const refusals: string[] = [];
     mkdirSync(dirname(log), { recursive: true });
     writeFileSync(log, `${new Date().toISOString()} ${piece.name} ${piece.version}\n`);
     for (const source of piece.sources) {
+        run.signal.throwIfAborted();
         rmSync(unfinished, { recursive: true, force: true });
         mkdirSync(unfinished, { recursive: true });
         try {
-            await makeFrom(source, piece, all, missing, say);
+            await makeFrom(source, piece, run, turn);
             return source;
         } catch (error) {
             if (!(error instanceof SourceRefused)) {
                 throw failure(piece, log, `${source.title}: ${(error as Error).message}`);
             }
-            refusals.push(`${source.title}: refused: ${error.message}`);
+            refusals.push(`${source.title}: ${error.message}`);
             appendFileSync(log, `${refusals.at(-1)}\n`);
-            say(refusals.at(-1) as string);
+            if (error instanceof Unreachable) {
+                run.say("Official downloads are unreachable from this machine, so the programs are built from source.");
+            } else if (!(error instanceof NotInstalled)) {
+                run.say(`${titleOf(piece)}: ${refusals.at(-1)}`);
+            }
         }
     }
-    throw failure(piece, log, ["every source was refused", ...refusals].join("\n  "));
+    throw failure(piece, log, ["no source can provide it", ...refusals].join("\n  "));
 }
 
-async function makeFrom(source: Source, piece: Piece, all: Piece[], missing: Piece[], say: Say): Promise<void> {
-    const { unfinished, scratch, log } = piecePlaces(piece, all);
+async function makeFrom(source: Source, piece: Piece, run: Run, turn?: Promise<unknown>): Promise<void> {
+    const { unfinished, scratch, log } = piecePlaces(piece, run.all);
+    const { all, missing, say, progress, signal } = run;
     if (source === piece.sources.at(-1)) {
         ensureTools(
             missing.concat(piece).flatMap((each) => each.buildTools),
             say,
         );
-        say(`${source.title} …`);
     }
     const workshop = createWorkshop({
         log,
         scratch,
-        say: (words) => say(`  ${words}`),
-        goCommand: () => goCommand(() => ensurePiece(goPiece, [goPiece], [goPiece], (words) => say(`  Go: ${words}`))),
+        turn,
+        progress,
+        signal,
+        say: (words) => appendFileSync(log, `${words}\n`),
+        goCommand: () => (run.go ??= goCommand(() => ensurePiece(goPiece, run))),
         piece: (name) => piecePlaces(pieceNamed(name, all), all).finished,
     });
     await source.make(unfinished, workshop);

@@ -46,6 +46,22 @@ export interface RunOptions {
     env?: Record<string, string>;
 }
 
+/** One run of Go's compiler. */
+export interface Compilation extends RunOptions {
+    /** Shown in the progress line. */
+    title: string;
+    /** Its cost in a first `npm start`, for the estimate. */
+    cpuSeconds: number;
+    cwd: string;
+    /** Go's subcommand with its flags. */
+    command: string[];
+    packages: string[];
+    /** Replace the tags of goFlags.ts. */
+    tags?: string[];
+    /** Completes the folder `cwd` before its modules are fetched. */
+    prepare?(): Promise<void>;
+}
+
 /** Functions and folders that a source can use to make a piece. */
 export interface Workshop {
     /**
@@ -62,13 +78,15 @@ export interface Workshop {
      */
     download(url: string, to: string, expected: Checksum, headers?: string): Promise<void>;
     /**
-     * Runs the project's Go with the project's caches and CGO_ENABLED=0, GOFLAGS=-buildvcs=false -modcacherw,
+     * Runs the project's Go with the project's caches and CGO_ENABLED=0, the GOFLAGS of goFlags.ts,
      * GOTOOLCHAIN set. `env` overrides these.
      */
     go(args: string[], options: RunOptions & { cwd: string }): Promise<void>;
     /** Like `go`, but returns the output, trimmed. */
     goOutput(args: string[], options: RunOptions & { cwd: string }): Promise<string>;
-    /** Prints a progress line. */
+    /** Compiles, in the order of the calls. Make all calls at once, so that modules are fetched ahead. */
+    compile(compilation: Compilation): Promise<void>;
+    /** Writes what the source is doing to the piece's log. */
     say(words: string): void;
     /** Folder that is kept after an interruption, and removed when the piece is finished. */
     scratch: string;
@@ -80,3 +98,9 @@ export interface Workshop {
 export class SourceRefused extends Error {
     override name = "SourceRefused";
 }
+
+/** Thrown if a download site does not answer. That is normal behind a mirror, so the user hears it only once. */
+export class Unreachable extends SourceRefused {}
+
+/** Thrown if the machine has no copy of the piece. That is normal, so the user does not hear of it. */
+export class NotInstalled extends SourceRefused {}

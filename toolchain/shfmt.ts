@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { commandOfTheMachine } from "./commandOnPath";
 import { goArchitecture } from "./go";
 import { buildGoProgram } from "./goBuild";
-import { type Piece, SourceRefused } from "./piece";
+import { NotInstalled, type Piece, SourceRefused } from "./piece";
 
 const version = "3.14.1";
 
@@ -55,7 +55,7 @@ export const shfmt: Piece = {
 async function copyFromPath(into: string): Promise<void> {
     const found = commandOfTheMachine("shfmt");
     if (!found) {
-        throw new SourceRefused("there is no shfmt on PATH");
+        throw new NotInstalled("there is no shfmt on PATH");
     }
     const { stdout } = spawnSync(found, ["--version"], { encoding: "utf8" });
     if ((stdout ?? "").trim().replace(/^v/, "") !== version) {

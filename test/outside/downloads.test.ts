@@ -153,7 +153,7 @@ describe("toolchain downloads from simulated official sites", function () {
                 url,
                 /^https:\/\/github\.com\/mvdan\/sh\/releases\/download\/v([0-9.]+)\/shfmt_v\1_linux_(amd|arm)64$/,
             );
-            assert.match(output, /build from Go modules …/);
+            assert.match(output, /build from Go modules: /);
             assert.deepEqual(answersFor("mvdan/sh"), [302]);
         });
 
@@ -161,8 +161,9 @@ describe("toolchain downloads from simulated official sites", function () {
             const nobody = { ...outside.environment, HTTPS_PROXY: "http://127.0.0.1:1" };
             const { status, output } = toolchain("unreachable", ["pulumi-resource-random"], nobody);
             assert.notEqual(status, 0);
-            assert.match(output, /official download: refused: https:\S+ cannot be downloaded: .*connect/i);
-            assert.match(output, /build from Go modules …/);
+            assert.match(output, /Official downloads are unreachable/);
+            assert.doesNotMatch(output, /refused/);
+            assert.match(output, /build from Go modules: /);
         });
 
         it("does not build from source after repeated interruptions, and resumes in the next run", () => {

@@ -1,4 +1,5 @@
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { goArchitecture } from "../go";
 import { type Source, SourceRefused, type Workshop } from "../piece";
@@ -31,16 +32,14 @@ export function builtBundle(version: BundleVersion): Source {
             if (!runsBundles()) {
                 throw new SourceRefused("a bundle can be built only on Linux, for hosts of the same architecture");
             }
-            const folders: string[] = [];
-            for (const part of goParts(version)) {
-                folders.push(await buildPart(part, workshop));
-            }
+            const layer = makeBaseLayer(workshop);
+            // After a failure too, the layer's script must have ended before another run may use the scratch folder.
+            const [baseLayer, folders] = await Promise.all([layer, buildParts(version, workshop).finally(() => layer)]);
             const program = (name: string) => programIn(folders, name);
             checkImageNames(program("kubeadm"), version);
             copyPrograms(hostPrograms.map(program), join(into, "bin"));
             copyPrograms(folders.filter(isCni).flatMap(programsOf), join(into, "cni"));
 
-            const baseLayer = await makeBaseLayer(workshop);
             const caCertificates = await caCertificatesIn(baseLayer, workshop);
             workshop.say("packs the images");
             await writeImages(join(into, "images"), {
@@ -53,6 +52,20 @@ export function builtBundle(version: BundleVersion): Source {
             await writeSha256Sums(into);
         },
     };
+}
+
+/**
+ * Builds all parts and returns their folders. Other pieces share Kubernetes' modules. Those of the other parts are
+ * gigabytes that nothing else reads, so they are removed before the largest build needs the room.
+ */
+async function buildParts(version: BundleVersion, workshop: Workshop): Promise<string[]> {
+    const [kubernetes, ...others] = goParts(version);
+    const GOMODCACHE = join(workshop.scratch, "go-mod");
+    const built = Promise.all(others.map((part) => buildPart(part, workshop, { GOMODCACHE }))).then(async (folders) => {
+        await rm(GOMODCACHE, { recursive: true, force: true });
+        return folders;
+    });
+    return (await Promise.all([built, buildPart(kubernetes, workshop)])).flat();
 }
 
 function programIn(folders: string[], name: string): string {

@@ -9,6 +9,7 @@ import type { BundleVersion } from "./versions";
 
 /** Files that determine what a bundle is, in addition to its version's own file and the wrapper modules. */
 const recipe = [
+    "../goFlags.ts",
     "architecture.ts",
     "base-layer.sh",
     "buildBundle.ts",

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { copyFileSync, existsSync, mkdirSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { type Source, SourceRefused } from "../piece";
+import { NotInstalled, type Source, SourceRefused } from "../piece";
 import { checkSha256Sums, sumsFile } from "./sha256Sums";
 import type { BundleVersion } from "./versions";
 
@@ -33,7 +33,7 @@ export function finishedBundle(version: BundleVersion): Source {
 function namedFolder(): string {
     const named = process.env[variable];
     if (!named) {
-        throw new SourceRefused(`${variable} is not set to a folder with a finished bundle`);
+        throw new NotInstalled(`${variable} is not set to a folder with a finished bundle`);
     }
     const folder = resolve(named);
     if (!existsSync(join(folder, sumsFile))) {

@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { kubernetesTags } from "../goFlags";
 import type { Workshop } from "../piece";
 import { type BundleVersion, type EtcdVersion, etcdsOf, nodeSoftware } from "./versions";
 
@@ -10,6 +11,8 @@ export interface GoPart {
     /** Published modules that the wrapper module is made of, with versions. A module of our own has none. */
     wraps?: string[];
     packages: string[];
+    /** Its cost in a first `npm start`, for the estimate. */
+    cpuSeconds: number;
     /** Packages that need sums in go.sum, if they are not `packages`. */
     imports?: string[];
     /** Where a program is to be called otherwise than Go would call it. */
@@ -23,14 +26,11 @@ export interface GoPart {
     writeMain?(folder: string, workshop: Workshop): Promise<void>;
 }
 
-/** Build tags of the official Kubernetes binaries. */
-export const kubernetesTags = ["selinux", "notest", "grpcnotrace"];
-
 export function kubernetesModule(version: string): string {
     return `modules/kubernetes-${version}`;
 }
 
-/** All that is built for a bundle, what takes longest first: an early failure is better than a late one. */
+/** All that is built for a bundle, Kubernetes first. */
 export function goParts(version: BundleVersion): GoPart[] {
     return [
         kubernetes(version),
@@ -68,6 +68,7 @@ function kubernetes({ kubernetes: version, released }: BundleVersion): GoPart {
     const packages = ["k8s.io/component-base/version", "k8s.io/client-go/pkg/version"];
     return {
         module: kubernetesModule(version),
+        cpuSeconds: 400,
         wraps: [`k8s.io/kubernetes@v${version}`],
         packages: programs.map((program) => `k8s.io/kubernetes/cmd/${program}`),
         tags: kubernetesTags,
@@ -80,6 +81,7 @@ function kubernetes({ kubernetes: version, released }: BundleVersion): GoPart {
 function coredns({ coredns: version }: BundleVersion): GoPart {
     return {
         module: `modules/coredns-${version}`,
+        cpuSeconds: 220,
         wraps: [`github.com/coredns/coredns@v${version}`],
         packages: ["github.com/coredns/coredns"],
     };
@@ -90,6 +92,7 @@ function etcd({ version }: EtcdVersion): GoPart {
     const programs = ["server", "etcdctl", "etcdutl"].map((name) => `go.etcd.io/etcd/${name}/v3`);
     return {
         module: `modules/etcd-${version}`,
+        cpuSeconds: 50,
         wraps: programs.map((program) => `${program}@v${version}`),
         packages: programs,
         renamed: {
@@ -105,6 +108,7 @@ const containerdModule = "github.com/containerd/containerd/v2";
 /** Without the snapshotters that need C libraries or kernel modules of their own; overlayfs is what nodes use. */
 const containerd: GoPart = {
     module: `modules/containerd-${nodeSoftware.containerd}`,
+    cpuSeconds: 110,
     wraps: [`${containerdModule}@v${nodeSoftware.containerd}`],
     packages: ["containerd", "containerd-shim-runc-v2", "ctr"].map((program) => `${containerdModule}/cmd/${program}`),
     tags: ["no_btrfs", "no_zfs", "no_devmapper", "netgo", "osusergo", "static_build"],
@@ -122,6 +126,7 @@ const flannelWithout = ["ipsec", "tencentvpc", "udp"];
 
 const flannel: GoPart = {
     module: `modules/${flannelFolder}`,
+    cpuSeconds: 130,
     wraps: [`${flannelModule}@v${nodeSoftware.flannel}`],
     packages: ["."],
     imports: [
@@ -157,6 +162,7 @@ function withoutBackends(main: string): string {
 
 const criTools: GoPart = {
     module: `modules/cri-tools-${nodeSoftware.criTools}`,
+    cpuSeconds: 60,
     wraps: [`sigs.k8s.io/cri-tools@v${nodeSoftware.criTools}`],
     packages: ["sigs.k8s.io/cri-tools/cmd/crictl"],
     variables: { "sigs.k8s.io/cri-tools/pkg/version.Version": `v${nodeSoftware.criTools}` },
@@ -165,6 +171,7 @@ const criTools: GoPart = {
 /** With seccomp: kubeadm's static pods and CoreDNS ask for the RuntimeDefault profile. */
 const runc: GoPart = {
     module: `modules/runc-${nodeSoftware.runc}`,
+    cpuSeconds: 20,
     wraps: [`github.com/opencontainers/runc@v${nodeSoftware.runc}`],
     packages: ["github.com/opencontainers/runc"],
     tags: ["seccomp", "netgo", "osusergo", "urfave_cli_no_docs"],
@@ -176,6 +183,7 @@ const cniVersionVariable = `${cniModule}/pkg/utils/buildversion.BuildVersion`;
 
 const cniPlugins: GoPart = {
     module: `modules/cni-plugins-${nodeSoftware.cniPlugins}`,
+    cpuSeconds: 20,
     wraps: [`${cniModule}@v${nodeSoftware.cniPlugins}`],
     packages: [
         ...["bridge", "dummy", "host-device", "ipvlan", "loopback", "macvlan", "ptp", "tap", "vlan"].map(
@@ -189,11 +197,12 @@ const cniPlugins: GoPart = {
 
 const cniFlannel: GoPart = {
     module: `modules/cni-flannel-${nodeSoftware.cniFlannelModule}`,
+    cpuSeconds: 2,
     wraps: [`${cniModule}@v${nodeSoftware.cniFlannelModule}`],
     packages: [`${cniModule}/plugins/meta/flannel`],
     variables: { [cniVersionVariable]: `v${nodeSoftware.cniFlannelModule}` },
 };
 
 function pause({ pause: version }: BundleVersion): GoPart {
-    return { module: "pause", packages: ["."], variables: { "main.version": version } };
+    return { module: "pause", cpuSeconds: 1, packages: ["."], variables: { "main.version": version } };
 }

@@ -1,7 +1,8 @@
 import { join } from "node:path";
+import { kubernetesTags } from "../goFlags";
 import type { Piece, Source } from "../piece";
 import { buildFlags } from "./buildPart";
-import { kubernetesModule, kubernetesTags } from "./goParts";
+import { kubernetesModule } from "./goParts";
 import { newestVersion } from "./releases";
 
 /** The suite is run against clusters of this version. */
@@ -20,11 +21,15 @@ function builtSuite(): Source {
     return {
         title: "build from Go modules",
         async make(into, workshop) {
-            const flags = buildFlags({ tags: kubernetesTags });
-            await workshop.go(
-                ["test", "-c", ...flags, "-o", join(into, "e2e_kubeadm.test"), "k8s.io/kubernetes/test/e2e_kubeadm"],
-                { cwd: join(__dirname, kubernetesModule(version)) },
-            );
+            await workshop.compile({
+                title: "kubernetes-e2e",
+                cpuSeconds: 30,
+                cwd: join(__dirname, kubernetesModule(version)),
+                // go vet would check the types of all dependencies again.
+                command: ["test", "-c", "-vet=off", ...buildFlags({}), "-o", join(into, "e2e_kubeadm.test")],
+                packages: ["k8s.io/kubernetes/test/e2e_kubeadm"],
+                tags: kubernetesTags,
+            });
         },
     };
 }

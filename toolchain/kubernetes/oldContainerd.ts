@@ -12,6 +12,7 @@ const programs = ["containerd", "containerd-shim-runc-v2", "ctr"];
 
 const part: GoPart = {
     module: `modules/containerd-${version}`,
+    cpuSeconds: 150,
     packages: programs.map((program) => `${containerdModule}/cmd/${program}`),
     tags: ["no_btrfs", "no_zfs", "no_devmapper", "no_aufs", "netgo", "osusergo", "static_build"],
     variables: {

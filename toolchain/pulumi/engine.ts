@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { commandOfTheMachine } from "../commandOnPath";
 import { buildGoProgram } from "../goBuild";
 import { unpackPublished } from "../officialDownload";
-import { type Piece, type Source, SourceRefused } from "../piece";
+import { NotInstalled, type Piece, type Source, SourceRefused } from "../piece";
 import { versions } from "../versions";
 
 const cli = "pulumi";
@@ -14,7 +14,7 @@ const languageHost = "pulumi-language-nodejs";
 export const engine: Piece = {
     name: "pulumi",
     version: versions.engine,
-    recipe: ["pulumi/engine.ts", "pulumi/engine", "pulumi/language-host"],
+    recipe: ["goFlags.ts", "pulumi/engine.ts", "pulumi/engine", "pulumi/language-host"],
     buildTools: ["go"],
     sources: [onThisMachine(), officialDownload(), builtFromModules()],
 };
@@ -25,7 +25,7 @@ function onThisMachine(): Source {
         async make(into) {
             const found = commandOfTheMachine(cli);
             if (!found) {
-                throw new SourceRefused("there is no pulumi on PATH");
+                throw new NotInstalled("there is no pulumi on PATH");
             }
             const { stdout } = spawnSync(found, ["version"], {
                 encoding: "utf8",
@@ -63,7 +63,7 @@ function builtFromModules(): Source {
     return {
         title: "build from Go modules",
         async make(into, workshop) {
-            await buildGoProgram(
+            const program = buildGoProgram(
                 {
                     module: join(__dirname, "engine"),
                     package: "github.com/pulumi/pulumi/pkg/v3/cmd/pulumi",
@@ -73,7 +73,7 @@ function builtFromModules(): Source {
                 },
                 workshop,
             );
-            await buildGoProgram(
+            const host = buildGoProgram(
                 {
                     module: join(__dirname, "language-host"),
                     package: "github.com/pulumi/pulumi/sdk/v3/nodejs/cmd/pulumi-language-nodejs",
@@ -82,6 +82,7 @@ function builtFromModules(): Source {
                 },
                 workshop,
             );
+            await Promise.all([program, host]);
         },
     };
 }

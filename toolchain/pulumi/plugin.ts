@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { pulumiHome } from "../cache";
 import { goArchitecture } from "../go";
 import { unpackPublished } from "../officialDownload";
-import { type Piece, type Source, SourceRefused } from "../piece";
+import { NotInstalled, type Piece, type Source } from "../piece";
 
 /** A resource plugin as a piece: from this machine, from its project's release, or built. */
 export function resourcePlugin(plugin: {
@@ -18,7 +18,7 @@ export function resourcePlugin(plugin: {
     return {
         name: `pulumi-resource-${name}`,
         version,
-        recipe: ["pulumi/plugin.ts", "pulumi/plugins.ts", ...recipe],
+        recipe: ["goFlags.ts", "pulumi/plugin.ts", "pulumi/plugins.ts", ...recipe],
         buildTools: ["go"],
         sources: [
             { title: "on this machine", make: (into) => copyFromPersonsHome(folderName, into) },
@@ -39,7 +39,7 @@ async function copyFromPersonsHome(folderName: string, into: string): Promise<vo
     const plugins = join(home, "plugins");
     const found = join(plugins, folderName);
     if (!existsSync(found) || existsSync(`${found}.partial`)) {
-        throw new SourceRefused(`${plugins} has no ${folderName}`);
+        throw new NotInstalled(`${plugins} has no ${folderName}`);
     }
     cpSync(found, into, { recursive: true, dereference: true });
 }

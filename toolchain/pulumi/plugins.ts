@@ -42,16 +42,32 @@ function buildBridged(name: string, version: string, into: string, workshop: Wor
             package: `./cmd/${program}`,
             output: join(into, program),
             variables: { "main.version": version },
-            cpuSeconds: 110,
+            cpuSeconds: name === "tls" ? 90 : 10,
         },
         workshop,
     );
 }
 
 /** The official provider's own module, with the schema that it carries. */
-async function buildKubernetes(into: string, workshop: Workshop): Promise<void> {
+function buildKubernetes(into: string, workshop: Workshop): Promise<void> {
     const module = join(workshop.scratch, "kubernetes-plugin");
     cpSync(join(__dirname, "kubernetes-plugin"), module, { recursive: true });
+    return buildGoProgram(
+        {
+            module,
+            package: ".",
+            output: join(into, "pulumi-resource-kubernetes"),
+            variables: { "main.version": versions.kubernetes },
+            cpuSeconds: 280,
+            async prepare() {
+                await copySchema(module, workshop);
+            },
+        },
+        workshop,
+    );
+}
+
+async function copySchema(module: string, workshop: Workshop): Promise<void> {
     const provider = "github.com/pulumi/pulumi-kubernetes/provider/v4";
     workshop.say("fetches the official provider's module");
     await workshop.go(["mod", "download", provider], { cwd: module });
@@ -60,16 +76,11 @@ async function buildKubernetes(into: string, workshop: Workshop): Promise<void> 
         copyFileSync(join(source, "cmd", "pulumi-resource-kubernetes", file), join(module, file));
         chmodSync(join(module, file), 0o644);
     }
-    const output = join(into, "pulumi-resource-kubernetes");
-    await buildGoProgram(
-        { module, package: ".", output, variables: { "main.version": versions.kubernetes }, cpuSeconds: 570 },
-        workshop,
-    );
 }
 
 /** The official plugin's module cannot be had in a usable version: toolchain/command-plugin stands in for it. */
 function buildCommandSubstitute(into: string, workshop: Workshop): Promise<void> {
     const output = join(into, "pulumi-resource-command");
     const module = join(dirname(__dirname), "command-plugin");
-    return buildGoProgram({ module, package: ".", output, cpuSeconds: 60 }, workshop);
+    return buildGoProgram({ module, package: ".", output, cpuSeconds: 15 }, workshop);
 }

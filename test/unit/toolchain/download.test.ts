@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { checksumFromList } from "../../../toolchain/checksum";
 import { download } from "../../../toolchain/download";
 import { fetchPublished } from "../../../toolchain/officialDownload";
-import { SourceRefused, type Workshop } from "../../../toolchain/piece";
+import { SourceRefused, Unreachable, type Workshop } from "../../../toolchain/piece";
 import { temporaryCache } from "./temporaryCache";
 
 const published = "0123456789".repeat(1000);
@@ -102,7 +102,7 @@ describe("download of a file", () => {
         await assert.rejects(download(`${url}/gone`, target(), { sha256 }), /gone cannot be downloaded: .*404/);
         const nobodyThere = "http://127.0.0.1:1/piece.tar";
         await assert.rejects(download(nobodyThere, target(), { sha256 }), (error: Error) => {
-            assert.ok(error instanceof SourceRefused);
+            assert.ok(error instanceof Unreachable);
             assert.match(error.message, /127\.0\.0\.1:1\/piece\.tar cannot be downloaded: .*[Cc]onnect/);
             return true;
         });

@@ -24,8 +24,8 @@ describe("building an artifact", () => {
         const piece = greeting(recipe("a"), { sources: [...sources, writes("built"), writes("never")] });
         const said = (await make(piece)).join("\n");
         assert.equal(content(piece), "built");
-        assert.match(said, /on this machine: refused: it has version 0\.9/);
-        assert.match(said, /official download: refused: no network/);
+        assert.match(said, /on this machine: it has version 0\.9/);
+        assert.match(said, /official download: no network/);
         assert.match(said, /done in [\d.]+ s \(written here\)/);
     });
 
@@ -34,7 +34,7 @@ describe("building an artifact", () => {
         const piece = greeting(recipe("a"), { sources });
         await assert.rejects(make(piece), (error: Error) => {
             assert.match(error.message, /greeting 1\.0\.0 could not be made/);
-            assert.match(error.message, /on this machine: refused: too old\n.*official download: refused: no network/);
+            assert.match(error.message, /on this machine: too old\n.*official download: no network/);
             assert.match(error.message, /npm run toolchain -- greeting/);
             return true;
         });
