@@ -4,6 +4,7 @@ import { buildGoProgram } from "../goBuild";
 import type { Piece, Workshop } from "../piece";
 import { versions } from "../versions";
 import { resourcePlugin } from "./plugin";
+import { useUntypedKinds } from "./untypedKinds";
 
 /** The plugins of the four SDKs that the program uses. */
 export const plugins: Piece[] = [
@@ -22,7 +23,7 @@ export const plugins: Piece[] = [
     resourcePlugin({
         name: "kubernetes",
         version: versions.kubernetes,
-        recipe: ["pulumi/kubernetes-plugin"],
+        recipe: ["pulumi/kubernetes-plugin", "pulumi/untypedKinds.ts"],
         build: buildKubernetes,
     }),
     resourcePlugin({
@@ -61,6 +62,7 @@ function buildKubernetes(into: string, workshop: Workshop): Promise<void> {
             cpuSeconds: 280,
             async prepare() {
                 await copySchema(module, workshop);
+                await useUntypedKinds(module, workshop);
             },
         },
         workshop,
