@@ -30,7 +30,7 @@ func TestFailureByASignalNamesIt(t *testing.T) {
 	if err == nil {
 		t.Fatal("no error")
 	}
-	expectIn(t, "error", err.Error(), "signal TERM")
+	expectIn(t, "error", err.Error(), `signal "TERM"`)
 }
 
 func TestOutputsLoseOneLineEndOnly(t *testing.T) {
