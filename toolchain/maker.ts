@@ -81,7 +81,7 @@ async function makeTogether(missing: Piece[], all: Piece[], print: Say): Promise
     const making = new Map<Piece, Promise<unknown>>();
     const ended = (pieces: Piece[]) => Promise.all(pieces.map((piece) => making.get(piece)));
     for (const piece of missing) {
-        const turn = ended(missing.filter(({ buildTools }) => buildTools.includes("go")));
+        const turn = usesGo(piece) ? ended(missing.filter(usesGo)) : undefined;
         const dependencies = ended((piece.dependsOn ?? []).map((name) => pieceNamed(name, all)));
         making.set(
             piece,
@@ -94,6 +94,10 @@ async function makeTogether(missing: Piece[], all: Piece[], print: Say): Promise
     await ended(missing);
     line.close();
     failed.signal.throwIfAborted();
+}
+
+function usesGo({ buildTools }: Piece): boolean {
+    return buildTools.includes("go");
 }
 
 function withoutRepeats(say: Say): Say {
