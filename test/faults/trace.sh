@@ -3,6 +3,26 @@
 # records each command of a step once, and stops before the first selected command until the test releases the step.
 # A step continues without a recording if it outlives the run that started it.
 # Format of a line: STEP|FILE|FUNCTION|COMMAND, as written in the script, so that it never contains values of variables.
+
+# The step tests (test/support/steps) copy the host at each stop, so one run serves for all points. They pass a socket as
+# TRACE_CHANNEL, and the step stops before every command that may change something, until they answer.
+if [ -n "${TRACE_CHANNEL:-}" ]; then
+  trace_change() {
+    case $1 in
+      'run '* | 'mv '* | 'rm '* | 'cp '* | 'ln '* | 'install '* | 'touch '* | 'mkdir '* | 'sed -i '*) ;;
+      'etcdctl '* | 'find '*' -delete'* | 'find '*' -exec mv '* | *' > "$'* | *' > /'[!d]*) ;;
+      *) return 0 ;;
+    esac
+    # These run in parallel with the step.
+    case " ${FUNCNAME[*]} " in *" guard_api_server "* | *" register_promptly "* | *" have_files "*) return 0 ;; esac
+    printf '%s\n' "${STEP_NAME:-}|${FUNCNAME[1]}|${1//$'\n'/ }" >&"$TRACE_CHANNEL"
+    read -ru "$TRACE_CHANNEL" _
+  }
+  set -o functrace
+  trap 'trace_change "$BASH_COMMAND"' DEBUG
+  return 0
+fi
+
 case $0 in /usr/local/lib/kubeadm-ha/step | /usr/local/lib/kubeadm-ha/steps/*) ;; *) return 0 ;; esac
 trace_folder=
 { read -r trace_folder </run/kubeadm-ha-faults/watched; } 2>/dev/null || return 0

@@ -11,17 +11,17 @@ export interface ShellRun {
     stderr: string;
 }
 
+const systemFolders = /\/(etc|opt|proc|run|sys|usr\/lib|usr\/local\/lib|var\/(cache|lib|log))\/|\/usr\/local\/bin\b/g;
+
 /** Folder that replaces a host's root. Scripts of hosts/ that run here use its folders instead of this machine's. */
 export class HostFolder {
-    readonly path = mkdtempSync(join(tmpdir(), "host-"));
-
-    constructor() {
-        for (const script of allScripts()) {
-            const text = readFileSync(join(projectFolder, "hosts", script), "utf8");
-            this.write(
-                `scripts/${script}`,
-                text.replaceAll(/\/(etc|proc|run|sys|usr\/local\/lib|var\/(?:lib|log))\//g, `${this.path}/$1/`),
-            );
+    /** @param scripts paths below hosts/ */
+    constructor(
+        readonly path = mkdtempSync(join(tmpdir(), "host-")),
+        scripts = allScripts(),
+    ) {
+        for (const script of scripts) {
+            this.write(`scripts/${script}`, this.relocate(readFileSync(join(projectFolder, "hosts", script), "utf8")));
         }
         for (const folder of ["etc/kubernetes", "run/kubeadm-ha", "var/lib/kubeadm-ha"]) {
             mkdirSync(join(this.path, folder), { recursive: true });
@@ -46,6 +46,13 @@ export class HostFolder {
             encoding: "utf8",
         });
         return { status, stdout, stderr };
+    }
+
+    /** Moves the paths in a script, or in its input, into this folder. Some scripts name paths relative to the root. */
+    relocate(text: string): string {
+        return text
+            .replaceAll(systemFolders, `${this.path}$&`)
+            .replaceAll(/(?<= )(etc\/kubernetes|var\/lib\/kubelet)\//g, `${this.path.slice(1)}/$&`);
     }
 
     /** Variables that hosts/step sets. */

@@ -15,7 +15,7 @@ trap 'rm -rf "$scratch"' EXIT
 # Replaces what differs between hosts by <variable>, which a stand-in fills in, and what differs between runs by "…".
 # Drops the log lines of client libraries.
 generalize() {
-  sed -E -e '/^\{"level":"(warn|info)".*("logger":"(etcd-)?client|snapshot)/d' -e '/^[EWI][0-9]{4} /d' \
+  sed -E -e '/^\{"level":"(warn|info)".*("logger":"(etcd-)?client|snapshot)/d' -e '/^[EWI][0-9]{4} | level=warning /d' \
     -e "s/\b($NODE_NAME|second|no-such-node)\b/<name>/g" -e "s#http://127\.0\.0\.[2-4]#https://<address>#g" \
     -e "s/\b$address\b/<address>/g" -e "s/$KUBERNETES_VERSION/<version>/g" -e "s/$etcd_version/<etcd_version>/g" \
     -e "s/$(</etc/machine-id)/<machine_id>/g" -e 's/\b[0-9a-f]{64}\b/<container>/g' \
@@ -98,7 +98,7 @@ record_kubectl() {
   record no-annotation 'kubectl get namespace kube-system --output "jsonpath={.metadata.annotations.kubeadm-ha/no-such-key}"'
 }
 
-etcd_at() { etcdctl --dial-timeout 2s --command-timeout 2s --endpoints "http://127.0.0.$1:2379" "${@:2}"; }
+etcd_at() { etcdctl --dial-timeout "${limit:-20s}" --command-timeout "${limit:-20s}" --endpoints "http://127.0.0.$1:2379" "${@:2}"; }
 
 # start_etcd NAME NUMBER OPTION…
 start_etcd() {
@@ -135,7 +135,7 @@ record_etcd() {
   id=$(etcd_at 2 member list | awk -F, '/unstarted/ { print $1 }')
   record member-unstarted 'etcd_at 2 member list | grep ^$id'
   record health-beside-unstarted 'etcd_at 2 endpoint health --cluster'
-  record member-exists 'etcd_at 2 member add second --learner --peer-urls=http://127.0.0.3:2380'
+  record member-exists 'etcd_at 2 member add second --learner --peer-urls=http://127.0.0.3:2380' 's/(member ID|Peer URLs) already exists?/… already exists/'
   record too-many-learners 'etcd_at 2 member add third --learner --peer-urls=http://127.0.0.4:2380'
   record learner-not-ready 'etcd_at 2 member promote $id'
   record member-not-found 'etcd_at 2 member remove 1'
@@ -144,17 +144,17 @@ record_etcd() {
   second=$!
   retry 'etcd_at 2 member list | grep second' >/dev/null
   record member-learner 'etcd_at 2 member list | grep ^$id'
-  record unhealthy-learner 'etcd_at 3 endpoint health' 's/(proposal: ).*/\1…/'
+  record unhealthy-learner 'limit=2s etcd_at 3 endpoint health' 's/(proposal: ).*/\1…/'
   record member-promoted 'retry "etcd_at 2 member promote $id"'
   record member-voter 'etcd_at 2 member list | grep ^$id'
 
   kill -STOP "$second"
   retry 'curl --silent http://127.0.0.2:2379/metrics | grep "^etcd_server_has_leader 0"' >/dev/null
   record metrics-without-leader 'curl --silent --fail http://127.0.0.2:2379/metrics' "$metrics"
-  record no-quorum 'etcd_at 2 member list' 's/^(Error: ).*/\1…/'
+  record no-quorum 'limit=2s etcd_at 2 member list' 's/^(Error: ).*/\1…/'
   kill -CONT "$second"
-  record unhealthy 'etcd_at 4 endpoint health' 's/(proposal: ).*/\1…/'
-  record no-etcd 'etcd_at 4 member list' 's/^(Error: ).*/\1…/'
+  record unhealthy 'limit=2s etcd_at 4 endpoint health' 's/(proposal: ).*/\1…/'
+  record no-etcd 'limit=2s etcd_at 4 member list' 's/^(Error: ).*/\1…/'
   retry 'etcd_at 2 endpoint health --cluster' >/dev/null
   record member-removed 'retry "etcd_at 2 member remove $id"'
   record removed-member-ends 'retry "! kill -0 $second"' 'd'

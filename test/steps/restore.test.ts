@@ -1,0 +1,107 @@
+import { strict as assert } from "node:assert";
+import { assertConsistsOf, assertRefused, assertWiped } from "../support/steps/checks";
+import { describeChange } from "../support/steps/describeChange";
+import {
+    externalCluster,
+    oneMaster,
+    onStacked,
+    type Situation,
+    situation,
+    stackedCluster,
+} from "../support/steps/situations";
+import { commandStep } from "../support/steps/steps";
+
+const snapshot = "2026-01-01T00-00-00Z";
+
+/** The steps of recover/restore.ts. m1 stays, and m2 is to join again. */
+function restoreOn(member: string, others: string[], name = snapshot) {
+    const step = (host: string, step: string) =>
+        commandStep(host, step, (printed) => {
+            const staged = (key: string) => new RegExp(`^${key}=(.*)$`, "m").exec(printed["stage-restore"])?.[1] ?? "";
+            return {
+                "restore.conf": { SNAPSHOT: name, GONE: "m2", UNFINISHED: staged("unfinished"), KEYS: staged("keys") },
+            };
+        });
+    return [
+        step(member, "stage-restore"),
+        step("m1", "keep-settings"),
+        ...others.map((host) => commandStep(host, "reset")),
+        ...(member === "m1" ? [] : [step("m1", "stop-control-plane")]),
+        step(member, "restore"),
+        step("m1", "follow-restore"),
+        ...[...new Set([member, "m1"])].map((host) => commandStep(host, "end-restore")),
+    ];
+}
+
+/** m1 is cordoned after the snapshot, which shows whether etcd has the restored data. */
+function withSnapshot(earlier: Situation, member: string) {
+    return situation(earlier, async (cluster) => {
+        await cluster.run(commandStep(member, "snapshot"));
+        cluster.shell(member, `cd /var/lib/kubeadm-ha/snapshots; mv *.db ${snapshot}.db; mv *.conf ${snapshot}.conf`);
+        cluster.shell("m1", "kubectl --kubeconfig /etc/kubernetes/admin.conf cordon m1");
+    });
+}
+
+const twoMasters = withSnapshot(
+    situation(oneMaster, (cluster) => cluster.run(...onStacked("m2", "join"))),
+    "m1",
+);
+
+for (const { topology, given, member, others } of [
+    { topology: "stacked", given: twoMasters, member: "m1", others: ["m2"] },
+    { topology: "external", given: withSnapshot(externalCluster, "e1"), member: "e1", others: ["m2", "e2", "e3"] },
+]) {
+    describeChange(`restore of a snapshot: ${topology} etcd`, {
+        given,
+        steps: restoreOn(member, others),
+        // `stage-restore` saves the present data again. With external etcd, `follow-restore` restarts the control plane.
+        changesAgain:
+            member === "m1" ? /\/replaced|nodes-restored/ : /\/replaced|nodes-restored|^cluster\/(pods|services)\/m1/,
+        // wipe.test.ts interrupts the reset of a master, and e3 is like e2.
+        interrupts: ({ host }) => host !== "m2" && host !== "e3",
+        always: member === "m1" ? [/\|mv "\$restored\/member"/] : [],
+        startsOver: true,
+        hasOutage: true,
+        check(cluster) {
+            assertConsistsOf(cluster, [member], ["m1"]);
+            for (const host of others) {
+                assertWiped(cluster, host);
+            }
+        },
+        async takeBack(cluster, { name }) {
+            // Until the other hosts are reset, the user only has to stop. Later, the user restores the replaced data.
+            if (name !== "stage-restore" && name !== "keep-settings") {
+                const replaced = cluster.shell(member, "basename /var/lib/kubeadm-ha/snapshots/replaced-*.db .db");
+                await cluster.run(...restoreOn(member, others, replaced));
+            }
+            cluster.shell("m1", "curl --fail https://127.0.0.1:6443/readyz");
+            assert.deepEqual(cluster.cordons, ["m1"]);
+        },
+    });
+}
+
+describeChange("test-restore", {
+    given: twoMasters,
+    steps: [commandStep("m1", "test-restore")],
+    check(cluster) {
+        assert.deepEqual([cluster.members, cluster.cordons, cluster.list("containers")], [["m1", "m2"], ["m1"], []]);
+        assert.ok(!cluster.host("m1").has("var/lib/kubeadm-ha/snapshots/test-restore"));
+    },
+});
+
+const recover = commandStep("m1", "recover", () => ({ "recover.conf": { GONE: "m2 m3" } }));
+
+describeChange("recover: one of three masters is left", {
+    given: situation(stackedCluster, (cluster) => cluster.switchOff("m2", "m3")),
+    steps: [commandStep("m1", "survey"), recover],
+    always: [/recover\|end_container\|/],
+    startsOver: true,
+    hasOutage: true,
+    check: (cluster) => assertConsistsOf(cluster, ["m1"], ["m1", "w1"]),
+});
+
+describe("recover", () => {
+    it("is refused while etcd has a quorum", async () => {
+        await assertRefused(await stackedCluster(), [recover], /etcd still has a quorum/);
+    });
+});

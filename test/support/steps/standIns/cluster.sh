@@ -1,0 +1,105 @@
+# The simulated cluster. Each stand-in loads this file first. Below $cluster:
+#   members/HOST          "unstarted|learner|voter TOKEN"; the member's data has the same token
+#   leader                the host that leads etcd
+#   nodes/HOST            "master|worker VERSION"
+#   cordons/HOST
+#   version               the version in the ConfigMap kubeadm-config
+#   services/HOST.NAME    a running service, with its process id
+#   enabled/HOST.NAME
+#   registered/HOST       its kubelet has created the Node since it started
+#   pods/HOST.COMPONENT   a running static pod: its id, then the manifest that it was started with
+#   containers/HOST.NAME  a container that a step has started without kubelet
+#   outage                etcd has been without a quorum
+#   errors                what must fail the test, even if the step ignores it
+set -u
+shopt -s nullglob
+readonly cluster=$SANDBOX/cluster kubernetes=$HOST_ROOT/etc/kubernetes data=$HOST_ROOT/var/lib/etcd
+readonly components=(etcd kube-apiserver kube-controller-manager kube-scheduler) call="${0##*/} $*"
+declare -A addresses="($ADDRESSES)"
+
+# answer NAME: replays a recording, with its exit status.
+answer() { . "$SANDBOX/answers/$1"; }
+
+# Does the same, and ends the program.
+reply() {
+  answer "$1"
+  exit
+}
+
+fail_test() {
+  echo "$HOST: $1" >>"$cluster/errors"
+  exit 1
+}
+
+unknown() { fail_test "no stand-in for: $call"; }
+
+# Lets the test interrupt a program between two of its changes, as test/faults/trace.sh does for the scripts.
+point() {
+  [ -n "${TRACE_CHANNEL:-}" ] || return 0
+  echo "$STEP_NAME|${0##*/}|$1" >&"$TRACE_CHANNEL"
+  read -ru "$TRACE_CHANNEL"
+}
+
+# option NAME: sets `value` to that of an option of this call.
+option() { [[ $call =~ \ --?$1[\ =]([^ ]+) ]] && value=${BASH_REMATCH[1]}; }
+
+# about HOST: sets the variables of the recordings.
+about() {
+  name=$1 address=${addresses[$1]} machine_id=machine-$1
+  number=${address##*.}
+  printf -v id %x "$number"
+}
+
+# about_url URL: does the same for the host that has this address.
+about_url() {
+  local host
+  for host in "${!addresses[@]}"; do
+    if [[ $1 == *"//${addresses[$host]}:"* ]]; then about "$host" && return; fi
+  done
+  about "$HOST"
+}
+
+is_active() { [ -e "$cluster/services/$1.$2" ]; }
+
+# Without its settings, kubelet ends at once, and systemd starts it again and again.
+kubelet_runs() { is_active "$1" kubelet && [ -e "$SANDBOX/$1/var/lib/kubelet/config.yaml" ]; }
+
+# A member ends if it is removed, or if its data is not that of its membership. Sets `standing`.
+member_runs() {
+  local token own
+  [[ -e $cluster/pods/$1.etcd || -e $cluster/containers/$1.kubeadm-ha-lone-etcd ]] \
+    && { read -r standing token <"$cluster/members/$1" && read -r own <"$SANDBOX/$1/var/lib/etcd/member/token"; } 2>/dev/null \
+    && [ "$own" = "$token" ]
+}
+
+has_quorum() {
+  local file standing margin=0
+  for file in "$cluster"/members/*; do
+    read -r standing _ <"$file"
+    [ "$standing" = voter ] || continue
+    if member_runs "${file##*/}"; then margin=$((margin + 1)); else margin=$((margin - 1)); fi
+  done
+  [ "$margin" -gt 0 ]
+}
+
+member_serves() { member_runs "$1" && [ "$standing" = voter ] && has_quorum; }
+
+watch_quorum() { has_quorum || : >"$cluster/outage"; }
+
+api_server_serves() {
+  local pod=$cluster/pods/$1.kube-apiserver
+  [ -e "$pod" ] || return 1
+  if [[ $(<"$pod") == *//127.0.0.1:2379* ]]; then member_serves "$1"; else has_quorum; fi
+}
+
+# api_serves URL: the load balancer forwards to any API server that is ready.
+api_serves() {
+  local host name address machine_id number id
+  about_url "$1"
+  for host in "${!addresses[@]}"; do
+    if [[ $name == lb || $name == "$host" ]] && api_server_serves "$host"; then return; fi
+  done
+  return 1
+}
+
+about "$HOST"

@@ -1,0 +1,28 @@
+# A pod and its container have the same id: COMPONENT.NUMBER.
+
+# list PATTERN RECORDING
+list() {
+  local pod
+  for pod in "$cluster/pods/$HOST".$1; do
+    if read -r container 2>/dev/null <"$pod"; then answer "$2"; fi
+  done
+}
+
+case $* in
+  version | 'inspecti '* | 'runp '* | 'rmp --force ') is_active "$HOST" containerd ;;
+  'pods --quiet') list '*' pod ;;
+  'pods '*component=*) option label && list "${value#*=}" pod ;;
+  'ps --quiet') list '*' container ;;
+  'ps --pod '*) if [[ $3 != etcd.* ]] || member_runs "$HOST"; then list "${3%.*}" container; fi ;;
+  'ps --all --quiet --name ^etcd$') list etcd container ;;
+  'logs --tail 100 etcd.'*) if [[ -e $data/member/token && ! -e $cluster/members/$HOST ]]; then reply log-of-removed; fi ;;
+  'stop '* | 'rmp --force '*)
+    . "$SANDBOX/standIns/node.sh"
+    for container; do stop_pod "${container%.*}"; done
+    ;;
+  'exec '*)
+    member_runs "$HOST" || reply no-container
+    . "$SANDBOX/standIns/etcd.sh" "${@:3}"
+    ;;
+  *) unknown ;;
+esac

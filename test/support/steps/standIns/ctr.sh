@@ -1,0 +1,35 @@
+run_container() {
+  while [[ $1 != registry.k8s.io/* ]]; do shift; done
+  case ${*:3} in
+    *' --version') ;; # the component accepts its arguments
+    'etcd '*--force-new-cluster)
+      . "$SANDBOX/standIns/node.sh"
+      ! member_runs "$HOST" || fail_test "starts etcd on the data of a running member"
+      become_only_member
+      : >"$cluster/containers/$HOST.$2"
+      ;;
+    'etcd --data-dir '*) echo "$5" >"$cluster/containers/$HOST.$2" ;;
+    *) . "$SANDBOX/standIns/etcd.sh" "${@:3}" ;;
+  esac
+}
+
+# ask_temporary_etcd CONTAINER ARGUMENT…
+ask_temporary_etcd() {
+  [ -s "$cluster/containers/$HOST.$1" ] || reply no-container
+  [[ $* == *' get /registry/ '* ]] || return 0
+  for key in $(tar --list --file "$(<"$cluster/containers/$HOST.$1")/member/snap/db" --wildcards 'nodes/?*'); do
+    name=${key#*/} answer key
+  done
+}
+
+is_active "$HOST" containerd || exit 1
+if [ "$1" = --namespace ]; then shift 2; fi
+case $* in
+  version | 'images import '* | 'images ls '*) ;;
+  'tasks list') for container in "$cluster"/{pods,containers}/"$HOST".*; do answer task; done ;;
+  'containers list --quiet') for file in "$cluster/containers/$HOST".*; do container=${file##*.} answer container; done ;;
+  'tasks kill --signal SIGTERM '*) rm "$cluster/containers/$HOST.$5" ;;
+  'tasks exec '*) ask_temporary_etcd "${@:5}" ;;
+  'run '*) run_container "$@" ;;
+  *) unknown ;;
+esac

@@ -1,0 +1,30 @@
+# respond LISTENS IS-READY: both are commands that get the host's name.
+respond() {
+  "$1" "$name" || reply curl-refused
+  "$2" "$name" || reply curl-error
+  reply curl-ok
+}
+
+pod_runs() { [ -e "$cluster/pods/$1.$component" ]; }
+
+url=${*: -1}
+about_url "$url"
+case $url in
+  file://*) option output && cp "${url#file://}" "$value" ;;
+  *"//${addresses[lb]}:6443/"*) if api_serves "$url"; then reply curl-ok; else reply curl-refused; fi ;;
+  *:6443/readyz) component=kube-apiserver respond pod_runs api_server_serves ;;
+  *:10248/healthz) respond kubelet_runs true ;;
+  *:10257/healthz) component=kube-controller-manager respond pod_runs true ;;
+  *:10259/healthz) component=kube-scheduler respond pod_runs true ;;
+  *:2379/health) respond member_runs member_serves ;;
+  *:2381/metrics)
+    member_runs "$HOST" || reply curl-refused
+    if has_quorum; then reply metrics; else reply metrics-without-leader; fi
+    ;;
+  *:2379/v3/maintenance/transfer-leadership)
+    option data && about_url "//${address%.*}.${value//[^0-9]/}:"
+    member_serves "$name" || reply curl-error
+    echo "$name" >"$cluster/leader"
+    ;;
+  *) unknown ;;
+esac

@@ -1,0 +1,82 @@
+# What kubelet and etcd do by themselves on this host.
+
+# Steps restart kubelet while kubeadm runs. One waits for the other, so that the result does not depend on chance.
+take_turn() { exec 8<"$cluster" && flock 8; }
+
+start_service() { is_active "$HOST" "$1" || echo $$ >"$cluster/services/$HOST.$1"; }
+
+stop_service() {
+  is_active "$HOST" "$1" || return 0
+  rm "$cluster/services/$HOST.$1"
+  if [ "$1" = kubelet ]; then rm -f "$cluster/registered/$HOST"; fi
+}
+
+stop_pod() {
+  [ -e "$cluster/pods/$HOST.$1" ] || return 0
+  rm "$cluster/pods/$HOST.$1"
+  watch_quorum
+}
+
+settle() {
+  local component
+  if kubelet_runs "$HOST" && is_active "$HOST" containerd; then
+    for component in "${components[@]}"; do follow_manifest "$component"; done
+    register_node
+  fi
+  watch_quorum
+}
+
+follow_manifest() {
+  local manifest=$kubernetes/manifests/$1.yaml pod=$cluster/pods/$HOST.$1
+  if [[ -e $manifest && -e $pod && $(<"$pod") == *$'\n'"$(<"$manifest")" ]]; then return; fi
+  stop_pod "$1"
+  [ -e "$manifest" ] || return 0
+  printf '%s\n' "$1.$$" "$(<"$manifest")" >"$pod"
+  if [ "$1" = etcd ]; then start_member; fi
+}
+
+# kubelet creates its Node only once after each start.
+register_node() {
+  local role=worker words
+  [[ ! -e $cluster/registered/$HOST && -e $kubernetes/kubelet.conf ]] && api_serves "$(<"$kubernetes/kubelet.conf")" || return 0
+  if [ -e "$kubernetes/admin.conf" ]; then role=master; fi
+  words=$(kubelet --version)
+  echo "$role ${words#* v}" >"$cluster/nodes/$HOST"
+  : >"$cluster/registered/$HOST"
+}
+
+# etcd reads its initial cluster only if it has no data.
+start_member() {
+  local standing='' token
+  read -r standing token 2>/dev/null <"$cluster/members/$HOST"
+  if [ -e "$data/member/token" ]; then
+    return
+  elif [ -e "$data/member/snap/db" ]; then # restored from a snapshot
+    start_new_etcd
+    tar --extract --file "$data/member/snap/db" --directory "$cluster"
+  elif [ "$standing" = unstarted ]; then
+    write_member learner "$token"
+  elif [[ $(<"$kubernetes/manifests/etcd.yaml") != *--initial-cluster-state=existing* ]]; then
+    start_new_etcd
+  fi
+}
+
+start_new_etcd() {
+  rm -f "$cluster"/{nodes,cordons}/*
+  become_only_member
+}
+
+become_only_member() {
+  ! has_quorum || fail_test "starts a second etcd beside one that has a quorum"
+  rm -f "$cluster"/members/*
+  write_member voter $$
+  echo "$HOST" >"$cluster/leader"
+}
+
+# write_member STANDING TOKEN
+write_member() {
+  mkdir -p "$data/member/snap"
+  : >>"$data/member/snap/db"
+  echo "$2" >"$data/member/token"
+  echo "$1 $2" >"$cluster/members/$HOST"
+}

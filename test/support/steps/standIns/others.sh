@@ -1,0 +1,45 @@
+# Programs with one or two answers. `settle` and `connect` are for ../shell.sh.
+
+listens() {
+  case $1 in
+    6443) [ -e "$cluster/pods/$name.kube-apiserver" ] ;;
+    10250) kubelet_runs "$name" ;;
+    2379 | 2380) member_runs "$name" ;;
+    *) unknown ;;
+  esac
+}
+
+# The real program needs 30 ms to read a certificate, and steps read the same few again and again.
+read_certificate() {
+  local certificate saved
+  if option in; then certificate=$(<"$value") || exit; else read -rd '' certificate; fi
+  saved=$(cksum <<<"${call//$HOST_ROOT/} $certificate")
+  saved=$SANDBOX/certificates/${saved% *}
+  if [ ! -e "$saved.status" ]; then
+    real-openssl "$@" <<<"$certificate" >"$saved"
+    echo $? >"$saved.status"
+  fi
+  if [ -s "$saved" ]; then printf '%s\n' "$(<"$saved")"; fi
+  exit "$(<"$saved.status")"
+}
+
+case $call in
+  'settle ') . "$SANDBOX/standIns/node.sh" && settle ;;
+  'connect '*) about_url "//$1:" && { listens "$2" || reply port-closed; } ;;
+  'kubelet --version'*) reply kubelet-version ;;
+  'containerd --version') reply containerd-version ;;
+  'containerd config default') reply containerd-default ;;
+  'containerd --config '*' config dump') [ -e "$2" ] && reply containerd-dump ;;
+  'hostname ') echo "$HOST" ;;
+  'nproc ') number=2 reply processors ;;
+  'hostname -I') reply addresses ;;
+  'ps -o comm= -p 1') reply process-1 ;;
+  'df --output=avail '*) free=100000000000 reply free-space ;;
+  'ss --no-header --listening '*) reply no-listener ;;
+  'nft list table '*) reply no-table ;;
+  'nft delete table '* | 'nft --file -') ;;
+  'openssl x509 '*) read_certificate "$@" ;;
+  'openssl dgst '* | 'openssl verify '*) exec real-openssl "$@" ;;
+  'openssl s_client -connect '*) about_url "//$3" && cat "$SANDBOX/$name/etc/kubernetes/pki/apiserver.crt" ;;
+  *) unknown ;;
+esac

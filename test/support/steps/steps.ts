@@ -1,0 +1,78 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { deliver } from "../../../components/hostFiles/delivery";
+import { shellSettings } from "../../../components/hostFiles/hostSettings";
+import type { ClusterConfig } from "../../../config/schema/cluster";
+import { revealed } from "../../../package/secrets";
+import { projectFolder } from "../../../toolchain/projectState";
+import { externalCa } from "../configs/examples";
+import { type Registered, register } from "../engine/register";
+import { testCa } from "../pki/testCa";
+import { addresses } from "./configs";
+
+export interface Step {
+    host: string;
+    name: string;
+    /** @param printed the latest stdout of each step, by its name */
+    input(printed: Record<string, string>): Promise<{ args: string[]; stdin: string }>;
+}
+
+/**
+ * Returns a function that selects steps of a host, with the arguments and stdin that the components give them.
+ * @param cluster "other" has a different id and CA
+ */
+export function stepsOf(config: ClusterConfig, cluster: "ours" | "other" = "ours") {
+    let resources: Promise<Registered[]> | undefined;
+    return (host: string, ...names: string[]): Step[] =>
+        names.map((name) => ({
+            host,
+            name,
+            async input() {
+                resources ??= register([cluster, config]);
+                const { args, stdin } = inputIn(await resources, host, name);
+                return { args, stdin: cluster === "ours" ? stdin : withOtherCa(stdin) };
+            },
+        }));
+}
+
+function inputIn(resources: Registered[], host: string, step: string) {
+    for (const resource of resources.filter(({ inputs }) => inputs.connection)) {
+        const inputs = revealed(resource.inputs) as Registered["inputs"];
+        for (const operation of ["create", "update", "delete"]) {
+            const [name, ...args] = /kubeadm-ha\/step ([^']+)/.exec(inputs[operation])?.[1].split(" ") ?? [];
+            if (name === step && inputs.connection.host === addresses[host]) {
+                const stdin: string = operation === "delete" ? inputs.lastStdin : inputs.stdin;
+                // The host has the scripts already, which a first step gets in the first line.
+                return { args, stdin: stdin.slice(stdin.indexOf("#")) };
+            }
+        }
+    }
+    throw new Error(`No resource runs the step ${step} on ${host}`);
+}
+
+function withOtherCa(stdin: string): string {
+    return stdin.replaceAll(testCa.certificate, readFileSync(join(projectFolder, externalCa.caFile), "utf8"));
+}
+
+/**
+ * A step of `npm run recover` or `npm run snapshot`. These commands need a stack and SSH, so tests name the input.
+ * @param settings variables by the name of their file in /run/kubeadm-ha
+ */
+export function commandStep(
+    host: string,
+    name: string,
+    settings: (printed: Record<string, string>) => Record<string, Record<string, string>> = () => ({}),
+): Step {
+    return {
+        host,
+        name,
+        async input(printed) {
+            const files = Object.entries(settings(printed)).map(([file, variables]) => ({
+                path: `/run/kubeadm-ha/${file}`,
+                mode: "0600",
+                content: shellSettings(variables),
+            }));
+            return { args: [], stdin: deliver(files) };
+        },
+    };
+}
