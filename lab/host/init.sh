@@ -47,6 +47,10 @@ mount_proc() {
   mount --bind "$folder/run/boot_id" "$root/proc/sys/kernel/random/boot_id"
   mount --bind "$root/proc/sys/net" "$root/proc/sys/net"
   mount -o remount,bind,ro "$root/proc/sys"
+  if [[ -e /proc/swaps ]]; then # the machine's swap would stop kubelet, and is not the host's to turn off
+    head -n 1 /proc/swaps >"$folder/run/swaps"
+    mount --bind "$folder/run/swaps" "$root/proc/swaps"
+  fi
   if [[ -e $root/proc/sysrq-trigger ]]; then # it would reboot the machine
     mount --bind /dev/null "$root/proc/sysrq-trigger"
   fi
