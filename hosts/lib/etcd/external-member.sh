@@ -50,11 +50,12 @@ remove_own_orphan() {
 
 # Checks whether the other members have removed this one. etcd then stops for good, and says so in its log.
 # Source: etcd's server, server.go and api/rafthttp/util.go
-is_removed_member() { is_member && within 30 seldom answers_or_is_removed && ! answers_health https://127.0.0.1:2379; }
+is_removed_member() { is_member && within 30 seldom answers_or_is_removed && ! answers_health https://127.0.0.1:2379 && log_says_removed; }
 
-answers_or_is_removed() {
+answers_or_is_removed() { answers_health https://127.0.0.1:2379 || log_says_removed; }
+
+log_says_removed() {
   local words
-  ! answers_health https://127.0.0.1:2379 || return 0
   words=$(crictl ps --all --quiet --name '^etcd$' | head -n 2 | xargs --no-run-if-empty --max-args 1 crictl logs --tail 100 2>&1) || true
   [[ $words == *"the member has been permanently removed from the cluster"* ]]
 }
