@@ -91,7 +91,8 @@ votes() { etcdctl member list | awk -F', ' -v name="$1" '$3 == name && $6 == "fa
 # A `leave` that was killed could not uncordon the node, and the user has put the host back into the configuration.
 uncordon_after_leave() {
   [ -e "$leave_cordon_marker" ] || return 0
-  run kubectl --kubeconfig "$kubelet_kubeconfig" --request-timeout=30s uncordon "$NODE_NAME" || die "the node could not be uncordoned"
+  [ -e "$drained_marker" ] || run kubectl --kubeconfig "$kubelet_kubeconfig" --request-timeout=30s uncordon "$NODE_NAME" \
+    || die "the node could not be uncordoned"
   rm -f "$leave_cordon_marker"
 }
 

@@ -15,10 +15,16 @@ end_staging() {
   is_staged "$SNAPSHOT" || rm -rf "$restored" "$data/.snapshot"
 }
 
+# A `restore` that was killed has left kubelet stopped, and perhaps etcd without data. It must not start empty.
+start_after_killed_restore() {
+  if [ ! -d "$data/member" ] && [ -s "$restored/snapshot" ]; then put_restored_data "$(<"$restored/snapshot")"; fi
+  start_kubelet
+}
+
 receive_files
 . /run/kubeadm-ha/restore.conf
 trap end_staging EXIT
-if [ -e "$restoring/replaced" ]; then start_kubelet; fi # a `restore` that was killed has left it stopped
+if [ -e "$restoring/replaced" ]; then start_after_killed_restore; fi
 find_leader
 unfinished=no
 if is_unfinished; then unfinished=yes; fi

@@ -68,3 +68,12 @@ describe("removal of a master", () => {
         await assertRefused(await stackedCluster(), withLostMaster("m1", "forget"), /its node is Ready/);
     });
 });
+
+describe("worker whose removal was killed and taken back", () => {
+    it("stays cordoned if the configuration drains it", async () => {
+        const cluster = await stackedCluster();
+        await cluster.interrupt(onStacked("w1", "leave")[0], /delete node/);
+        await cluster.run(...withDrainedWorker("w1", "drain", "join"));
+        assert.deepEqual(cluster.cordons, ["w1"]);
+    });
+});

@@ -105,3 +105,15 @@ describe("recover", () => {
         await assertRefused(await stackedCluster(), [recover], /etcd still has a quorum/);
     });
 });
+
+describe("restore that was killed after it had moved etcd's data away", () => {
+    it("does not start etcd without data in the next attempt", async () => {
+        const cluster = await twoMasters();
+        const [stage, keepSettings, reset, restore] = restoreOn("m1", ["m2"]);
+        await cluster.run(stage, keepSettings, reset);
+        await cluster.interrupt(restore, /\|mv "\$restored\/member"/);
+        await cluster.run(stage);
+        assert.ok(!cluster.host("m1").has("var/lib/etcd/.restored"));
+        assert.deepEqual([cluster.nodes, cluster.cordons], [["m1", "m2"], []]);
+    });
+});

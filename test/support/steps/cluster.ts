@@ -71,6 +71,17 @@ export class Cluster {
         return { status, stdout, stderr };
     }
 
+    /** Leaves what the step leaves if it is killed before the first command that matches. */
+    async interrupt(step: Step, command: RegExp): Promise<void> {
+        let state: State | undefined;
+        await this.attempt(step, (point) => {
+            state ??= command.test(point) ? this.save() : undefined;
+        });
+        assert.ok(state, `No command of ${step.name} matches ${command}`);
+        this.restore(state);
+        this.settle(step.host);
+    }
+
     /** Runs a command that must succeed, as an administrator on this host would. */
     shell(host: string, command: string): string {
         const script = this.host(host).relocate(command);
