@@ -17,7 +17,7 @@ trap 'rm -rf "$scratch"' EXIT
 generalize() {
   sed -E -e '/^\{"level":"(warn|info)".*("logger":"(etcd-)?client|snapshot)/d' -e '/^[EWI][0-9]{4} | level=warning /d' \
     -e "s/\b($NODE_NAME|second|no-such-node)\b/<name>/g" -e "s#http://127\.0\.0\.[2-4]#https://<address>#g" \
-    -e "s/\b$address\b/<address>/g" -e "s/$KUBERNETES_VERSION/<version>/g" -e "s/$etcd_version/<etcd_version>/g" \
+    -e "s/\b${address//./[.]}\b/<address>/g" -e "s/${KUBERNETES_VERSION//./[.]}/<version>/g" -e "s/${etcd_version//./[.]}/<etcd_version>/g" \
     -e "s/$(</etc/machine-id)/<machine_id>/g" -e 's/\b[0-9a-f]{64}\b/<container>/g' \
     -e 's/^("MemberID" : ).*/\1<number>/' -e 's/^("Leader" : ).*/\1<leader>/' \
     -e 's/ cluster +[0-9a-f]{12,16}$/ cluster …/' -e 's/^Member +/Member /' -e 's/\b[0-9a-f]{12,16}\b/<id>/g' \
