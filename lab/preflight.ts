@@ -19,8 +19,8 @@ export interface Findings {
 
 const gigabyte = 1e9;
 
-/** In GB, for three masters and a worker. docs/lab.md has the measurements. */
-const needed = { memory: 4, hosts: 7, downloads: 2, build: 8 };
+/** In GB, for three masters and a worker. A machine with 4 GB of memory passes, although its kernel takes some. */
+const needed = { memory: 3.5, hosts: 7, downloads: 2, build: 15 };
 
 /** For the lab's network, flannel and kube-proxy. */
 const modules = ["veth", "bridge", "br_netfilter", "vxlan", "nf_tables"];

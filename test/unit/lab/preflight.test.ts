@@ -75,7 +75,7 @@ describe("check of the machine before 'npm start'", () => {
             /needs control groups/,
             /another checkout .*\/other/,
             /modules: br_netfilter, vxlan, nf_tables\./,
-            /4 GB of memory, and there are 2 GB/,
+            /3\.5 GB of memory, and there are 2 GB/,
             /10\.77\.0\.128\/25 is in use on tun0/,
             /9 GB are needed for \/lab and \/cache, and 1 GB are free/,
         ];
@@ -91,13 +91,13 @@ describe("check of the machine before 'npm start'", () => {
     });
 
     it("warns if the disk has room for downloads, but not for a build", () => {
-        const { problems, warnings } = check({ freeGb: 10 });
+        const { problems, warnings } = check({ freeGb: 16 });
         assert.deepEqual(problems, []);
-        assert.match(warnings.join(), /^If the official downloads are unreachable: 15 GB are needed/);
+        assert.match(warnings.join(), /^If the official downloads are unreachable: 22 GB are needed/);
     });
 
     it("counts only what each disk has yet to take", () => {
-        assert.deepEqual(check({ freeGb: 10, oneDisk: false }), nothing);
+        assert.deepEqual(check({ freeGb: 16, oneDisk: false }), nothing);
         assert.deepEqual(check({ freeGb: 1, start: { labExists: true, toolchainExists: true } }), nothing);
     });
 
@@ -105,7 +105,7 @@ describe("check of the machine before 'npm start'", () => {
         const files = { "proc/meminfo": "MemTotal:        3000000 kB\n" };
         const { problems, warnings } = check({ files, start: { labExists: true } });
         assert.deepEqual(problems, []);
-        assert.match(warnings.join(), /4 GB of memory/);
+        assert.match(warnings.join(), /3\.5 GB of memory/);
     });
 
     it("names only the system if it is not Linux", () =>
