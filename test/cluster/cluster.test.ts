@@ -2,11 +2,15 @@ import { strict as assert } from "node:assert";
 import { EventEmitter, once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ClusterConfig } from "../../config/schema/cluster";
+import { Writer, type WriterReport } from "../support/clients/writer";
 import { told } from "../support/engine/told";
 import { assertGolden } from "../support/golden";
+import { secretsIn, secretsOf } from "../support/lab/clusterSecrets";
 import { hello } from "../support/lab/helloWorkload";
 import { LabCluster } from "../support/lab/labCluster";
+import { ProcessWatch } from "../support/lab/processWatch";
 import { testImage } from "../support/lab/testImage";
+import { assertRecordingsMatch } from "../support/steps/recordings";
 import { testHealthCheck } from "./healthCheck";
 
 /** Pod on a different node that fetches the page by the name of the Service. */
@@ -46,6 +50,7 @@ describe("cluster lifecycle", function () {
     this.bail(true);
 
     let cluster: LabCluster;
+    let declared: ClusterConfig;
     const three = ["m1", "m2", "m3"];
     const five = [...three, "m4", "m5"];
 
@@ -56,10 +61,25 @@ describe("cluster lifecycle", function () {
     after(() => cluster?.remove());
 
     describe("with three masters", () => {
+        let creation: { output: string; processes: string; stepFiles: string };
+
         it("creates a cluster with a load balancer, three masters and a worker", async () => {
             cluster.stack.configure({ cluster: cluster.config(three, ["w1"]) });
-            cluster.stack.upOrThrow();
+            const watch = await ProcessWatch.start(cluster.stack.folder);
+            const { status, output } = cluster.stack.up();
+            creation = { output, ...(await watch.stop()) };
+            assert.equal(status, 0, output);
             await cluster.consistsOf(three, ["w1"]);
+        });
+
+        it("shows no secret in processes, in the engine's output or in the state", () => {
+            const secrets = secretsOf(cluster, creation.stepFiles);
+            assert.notDeepEqual(secretsIn(creation.stepFiles, secrets), []);
+            assert.match(creation.processes, /kubeadm init/);
+            const processes = creation.processes.replaceAll(cluster.stack.folder, "");
+            for (const text of [processes, creation.output, cluster.stack.stateFile()]) {
+                assert.deepEqual(secretsIn(text, secrets), []);
+            }
         });
 
         it("leaves no bootstrap tokens or uploaded certificates in the cluster", () => {
@@ -83,6 +103,9 @@ describe("cluster lifecycle", function () {
         });
 
         it("passes kubeadm's end-to-end suite", () => passesKubeadmSuite());
+
+        it("gets the answers from real programs that the step tests have recorded", () =>
+            assertRecordingsMatch(cluster.lab));
 
         it("plans no changes for the same configuration, and opens no SSH connections", async () => {
             const hosts = cluster.hostsOn();
@@ -142,6 +165,66 @@ describe("cluster lifecycle", function () {
             const ofNode = '{.metadata.labels.example\\.com/gpu} {.spec.taints[?(@.key=="example.com/gpu")].effect}';
             assert.equal(cluster.kubectl("get", "node", "w2", `--output=jsonpath=${ofNode}`), "yes NoSchedule");
         });
+    });
+
+    describe("without its first master", () => {
+        const four = five.slice(1);
+        const workers = ["w1", "w2"];
+        const staying = ["m2", "m3", "m4"];
+
+        it("loses no acknowledged write when that master loses power", async () => {
+            const writer = await Writer.start(cluster.kubeconfigFile());
+            const server = `--server=https://${cluster.lab.host("m2").address}:6443`;
+            let report: WriterReport;
+            try {
+                await cluster.lab.crash("m1");
+                await sleep(15_000); // etcd may have to elect a leader
+                cluster.kubectl(server, "wait", "--for=condition=Ready=Unknown", "node/m1", "--timeout=240s");
+            } finally {
+                report = await writer.stop();
+            }
+            assert.deepEqual(report.violations, []);
+            // Only the requests that were on their way through m1 may fail.
+            assert.ok(report.writes > 10 * report.failures.length, report.failures.join("\n"));
+        });
+
+        it("removes the lost master without failed requests", async () => {
+            const { masters } = cluster.config(five, []);
+            change({ masters: masters.map((master) => ({ ...master, lost: master.name === "m1" })) });
+            await cluster.underWrites(() => cluster.stack.upOrThrow());
+            await cluster.consistsOf(four, workers);
+        });
+
+        it("shrinks to three masters and a worker without failed requests", async () => {
+            const { masters, workers } = cluster.config(staying, ["w1"]);
+            change({ masters, workers });
+            await cluster.underWrites(() => cluster.stack.upOrThrow(), "m2");
+            await cluster.consistsOf(staying, ["w1"]);
+        });
+
+        it("changes an argument of all API servers without failed requests", async () => {
+            const apiServer = { extraArgs: [{ name: "event-ttl", value: "2h" }] };
+            change({ kubeadm: { ...declared.kubeadm, clusterConfiguration: { apiServer } } });
+            await cluster.underWrites(() => cluster.stack.upOrThrow());
+            for (const master of staying) {
+                const { stdout } = await cluster.lab.ssh(master, "pgrep --full --list-full '^kube-apiserver '");
+                assert.match(stdout, /--event-ttl=2h/, master);
+            }
+        });
+
+        it("restores the objects of a snapshot, and the other masters join again", async () => {
+            cluster.kubectl("create", "secret", "generic", "earlier", "--from-literal=word=kept");
+            const snapshot = cluster.stack.takeSnapshot();
+            cluster.kubectl("delete", "secret", "earlier");
+            cluster.kubectl("create", "secret", "generic", "later");
+            const { status, output } = cluster.stack.restore(snapshot);
+            assert.equal(status, 0, output);
+            cluster.stack.upOrThrow("--refresh");
+            await cluster.underWrites(() => cluster.consistsOf(staying, ["w1"]));
+            assert.equal(cluster.kubectl("get", "secrets", "--output=name"), "secret/earlier");
+            assert.equal(atob(cluster.kubectl("get", "secret", "earlier", "--output=jsonpath={.data.word}")), "kept");
+            assert.deepEqual(cluster.stack.plan(), []);
+        });
 
         it("destroys the cluster, and leaves clean hosts", async () => {
             cluster.stack.destroyOrThrow();
@@ -156,7 +239,13 @@ describe("cluster lifecycle", function () {
     });
 
     function growInConfiguration(changes: Partial<ClusterConfig> = {}): void {
-        cluster.stack.configure({ cluster: cluster.config(five, ["w1"], changes), masterCount: 5 });
+        declared = cluster.config(five, ["w1"], changes);
+        cluster.stack.configure({ cluster: declared, masterCount: 5 });
+    }
+
+    function change(changes: Partial<ClusterConfig>): void {
+        declared = { ...declared, ...changes };
+        cluster.stack.configure({ cluster: declared });
     }
 
     async function passesKubeadmSuite(): Promise<void> {

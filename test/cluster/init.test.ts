@@ -5,7 +5,7 @@ import { withoutResources } from "../support/engine/earlierState";
 import { LabCluster } from "../support/lab/labCluster";
 
 /** Each `it` continues from the previous one. */
-describe("interrupted cluster initialization", function () {
+describe("interrupted cluster initialization @long", function () {
     this.timeout(600_000);
     this.bail(true);
 
@@ -69,7 +69,7 @@ describe("interrupted cluster initialization", function () {
         await cluster.consistsOf(["m1", "m2"], []);
     });
 
-    it("does not initialize external etcd twice, and resumes on the recorded host @long", async () => {
+    it("does not initialize external etcd twice, and resumes on the recorded host", async () => {
         cluster.stack.destroyOrThrow();
         declareEtcd("e1", "e2");
         await killEngineAt("e1: initializes etcd");
@@ -93,7 +93,7 @@ describe("interrupted cluster initialization", function () {
         assert.deepEqual(cluster.stack.plan(), []);
     });
 
-    it("initializes the cluster on the host in initMaster if the recorded one is lost @long", async () => {
+    it("initializes the cluster on the host in initMaster if the recorded one is lost", async () => {
         cluster.stack.destroyOrThrow();
         declare("m1", "m2");
         await killEngineAt("m1: initializes the cluster (kubeadm init)");

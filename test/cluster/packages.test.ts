@@ -192,7 +192,7 @@ describe("package sources", function () {
         await cluster.lab.ssh(host, `https_proxy=${outside.proxy} apt-get update && apt-get check`);
     }
 
-    describe("a bundle over HTTP", () => {
+    describe("a bundle over HTTP @long", () => {
         const bundleCluster = (sha256: string): ClusterConfig =>
             config("m2", [], { packages: { source: "bundle", url: `${url}/files/bundle`, sha256 } });
 

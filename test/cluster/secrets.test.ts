@@ -1,14 +1,13 @@
 import { strict as assert } from "node:assert";
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { secretsIn, secretsOf } from "../support/lab/clusterSecrets";
 import { LabCluster } from "../support/lab/labCluster";
 import { ProcessWatch } from "../support/lab/processWatch";
-import { secretForms } from "../support/pki/secretForms";
 
 /** Files in which kubeadm itself stores private keys and kubeconfigs, and the API server's file with encryption keys. */
 const kubeadmsOwn = /^\/etc\/kubernetes\/(pki\/((etcd\/)?[a-z-]+\.key|kubeadm-ha-encryption\.yaml)|[a-z-]+\.conf)$/;
 
-describe("secrets", function () {
+describe("secrets @long", function () {
     this.timeout(600_000);
     this.bail(true);
 
@@ -34,14 +33,7 @@ describe("secrets", function () {
         await cluster.lab.ssh("w1", `echo ${canary.file} > /var/tmp/canary`);
         const seen = await watch.stop();
         processes = seen.processes;
-        const state = cluster.stack.pulumi(["stack", "export", "--show-secrets"]).output;
-        const { resources } = JSON.parse(state).deployment as { resources: { type: string }[] };
-        const ssh = readFileSync(join(cluster.lab.folder, "id_ed25519"), "utf8");
-        const randomBytes = resources.filter(({ type }) => type === "random:index/randomBytes:RandomBytes");
-        const encryptionKeys = textsIn(randomBytes).filter((text) => /^\S{43}=$/.test(text));
-        const keys = [...keysIn(textsIn(resources).join("\n")), ...keysIn(seen.stepFiles), ...encryptionKeys];
-        const all = new Set([...keys, ssh.trim(), cluster.stack.passphrase]);
-        secrets = new Map([...all].map((secret, index) => [`${index}: ${secret.split("\n")[0]}`, secretForms(secret)]));
+        secrets = secretsOf(cluster, seen.stepFiles);
     });
     after(() => cluster?.remove());
 
@@ -157,28 +149,6 @@ spec:
 
     /** Names of the secrets in a text. */
     function found(text: string): string[] {
-        return [...secrets].filter(([, forms]) => forms.some((form) => text.includes(form))).map(([name]) => name);
+        return secretsIn(text, secrets);
     }
 });
-
-/** Every private key in a text, in each of its encodings, including those in kubeconfigs. */
-function keysIn(text: string): string[] {
-    const inKubeconfigs = [...text.matchAll(/"client-key-data": "([^"]+)"/g)].map(([, key]) =>
-        Buffer.from(key, "base64").toString(),
-    );
-    return (
-        [text, ...inKubeconfigs]
-            .join("\n")
-            .match(/-----BEGIN [A-Z ]*PRIVATE KEY-----\n[^-]+\n-----END [A-Z ]*PRIVATE KEY-----/g) ?? []
-    );
-}
-
-/** Every string in a tree. Secrets are stored as JSON, so they are parsed. */
-function textsIn(value: unknown): string[] {
-    if (typeof value === "string") {
-        return [value];
-    }
-    return Object.entries(value ?? {}).flatMap(([key, below]) =>
-        textsIn(key === "plaintext" ? JSON.parse(below) : below),
-    );
-}

@@ -4,7 +4,7 @@ import { ConnectionProbe } from "../support/clients/connectionProbe";
 import { Writer } from "../support/clients/writer";
 import { LabCluster } from "../support/lab/labCluster";
 
-describe("load balancers with a virtual IP address", function () {
+describe("load balancers with a virtual IP address @long", function () {
     this.timeout(900_000);
     this.bail(true);
 
@@ -38,15 +38,15 @@ describe("load balancers with a virtual IP address", function () {
         await measureMoves(1, (holder) => cluster.lab.crash(holder));
     });
 
-    it("moves the address in 20 power cuts @long", async () => {
+    it("moves the address in 20 power cuts", async () => {
         await measureMoves(20, (holder) => cluster.lab.crash(holder));
     });
 
-    it("moves the address in an orderly way when its host shuts down @long", async () => {
+    it("moves the address in an orderly way when its host shuts down", async () => {
         await measureMoves(2, (holder) => cluster.lab.stop(holder));
     });
 
-    it("moves the address away from a host whose nginx is dead, or that reaches no API server @long", async () => {
+    it("moves the address away from a host whose nginx is dead, or that reaches no API server", async () => {
         const master = cluster.lab.host("m1").address;
         for (const [fault, repair] of [
             ["systemctl stop kubeadm-ha-load-balancer", "systemctl start kubeadm-ha-load-balancer"],
@@ -61,7 +61,7 @@ describe("load balancers with a virtual IP address", function () {
         }
     });
 
-    it("has one holder after keepalived is killed, the network service restarts, or VRRP is blocked @long", async () => {
+    it("has one holder after keepalived is killed, the network service restarts, or VRRP is blocked", async () => {
         const block = "iptables --insert INPUT --protocol vrrp --jump DROP";
         for (const [fault, repair] of [
             ["pkill -KILL keepalived", "true"],
@@ -80,7 +80,7 @@ describe("load balancers with a virtual IP address", function () {
         }
     });
 
-    it("keeps the address on one host while no API server runs @long", async () => {
+    it("keeps the address on one host while no API server runs", async () => {
         const before = await holders();
         await cluster.lab.stop("m1");
         await sleep(15_000);
@@ -89,7 +89,7 @@ describe("load balancers with a virtual IP address", function () {
         await cluster.lab.ssh("m1", "until curl -skf https://127.0.0.1:6443/readyz; do sleep 1; done");
     });
 
-    it("has one holder after both hosts boot at once @long", async () => {
+    it("has one holder after both hosts boot at once", async () => {
         await Promise.all(balancers.map((name) => cluster.lab.crash(name)));
         await Promise.all(balancers.map((name) => cluster.lab.start(name)));
         for (let tries = 0; (await holders()).length !== 1; tries++) {
@@ -120,14 +120,14 @@ describe("load balancers with a virtual IP address", function () {
         assert.deepEqual(cluster.stack.plan(), []);
     });
 
-    it("adds a load balancer, which does not take the address @long", async () => {
+    it("adds a load balancer, which does not take the address", async () => {
         const before = await holders();
         declare(balancers);
         await cluster.underWrites(() => cluster.stack.upOrThrow());
         assert.deepEqual(await holders(), before);
     });
 
-    it("replaces the host of the address in one run @long", async () => {
+    it("replaces the host of the address in one run", async () => {
         const [holder] = await holders();
         const [staying] = balancers.filter((name) => name !== holder);
         declare([staying, spare]);
@@ -141,7 +141,7 @@ describe("load balancers with a virtual IP address", function () {
         assert.deepEqual(cluster.stack.plan(), []);
     });
 
-    it("refuses a load balancer that receives no VRRP packets from the others @long", async () => {
+    it("refuses a load balancer that receives no VRRP packets from the others", async () => {
         const [holder] = await holders();
         const [other] = balancers.filter((name) => name !== holder);
         declare([holder]);
@@ -157,7 +157,7 @@ describe("load balancers with a virtual IP address", function () {
         assert.deepEqual(await holders(), [holder]);
     });
 
-    it("removes a lost load balancer without a connection to it @long", async () => {
+    it("removes a lost load balancer without a connection to it", async () => {
         const [holder] = await holders();
         await cluster.lab.crash(holder);
         declare(balancers, [holder]);
