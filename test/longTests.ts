@@ -77,8 +77,13 @@ export function longTest(name: string): Stage {
         run: async () => {
             const started = Date.now();
             let writes = 0;
-            const count = await mocha(name, [path], (output) => {
-                writes = [...output.matchAll(/\((\d+) writes/g)].reduce((sum, [, number]) => sum + Number(number), 0);
+            const count = await mocha(name, [path], {
+                heard: (output) => {
+                    writes = [...output.matchAll(/\((\d+) writes/g)].reduce(
+                        (sum, [, number]) => sum + Number(number),
+                        0,
+                    );
+                },
             }).run();
             const { passed, failed } = count;
             const minutes = Math.ceil((Date.now() - started) / 60_000);

@@ -28,14 +28,23 @@ export function check(title: string, command: string, args: string[]): Stage {
     };
 }
 
+interface MochaOptions {
+    /** Receives the whole output at the end. */
+    heard?(output: string): void;
+    /** Added to this process's environment. */
+    env?: NodeJS.ProcessEnv;
+}
+
 /** Runs mocha with these files and options. A file that fails to load counts as one failure. */
-export function mocha(title: string, args: string[], heard: (output: string) => void = () => {}): Stage {
+export function mocha(title: string, args: string[], { heard, env }: MochaOptions = {}): Stage {
     return {
         title,
         run: async () => {
             const mochaCommand = join(projectFolder, "node_modules", ".bin", "mocha");
-            const { status, output } = await run(mochaCommand, ["--no-color", ...args]);
-            heard(output);
+            const { status, output } = await run(mochaCommand, ["--no-color", ...args], {
+                env: { ...process.env, ...env },
+            });
+            heard?.(output);
             const last = (word: string) =>
                 Number([...output.matchAll(new RegExp(`^ +(\\d+) ${word}`, "gm"))].pop()?.[1] ?? 0);
             const count = { passed: last("passing"), failed: last("failing"), skipped: last("pending") };

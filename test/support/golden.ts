@@ -23,6 +23,6 @@ export function assertFile(file: string, actual: string): void {
     assert.equal(
         actual,
         readFileSync(file, "utf8"),
-        `${relative(projectFolder, file)} differs; UPDATE_GOLDEN=1 npm run test:quick takes the new text over`,
+        `${relative(projectFolder, file)} differs; to accept the new text, run this test with UPDATE_GOLDEN=1`,
     );
 }

@@ -1,8 +1,6 @@
 import { strict as assert } from "node:assert";
-import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { packageSchema } from "../../../package/packageSchema";
-import { pulumiEnvironment } from "../../../toolchain/locate";
 import { projectFolder } from "../../../toolchain/projectState";
 import { assertFile } from "../../support/golden";
 
@@ -16,14 +14,6 @@ describe("schema of the Pulumi package", () => {
             `${JSON.stringify(schema, null, 2)}
 `,
         );
-    });
-
-    it("is accepted by Pulumi", () => {
-        const { status, stderr } = spawnSync("pulumi", ["schema", "check", file], {
-            env: pulumiEnvironment(),
-            encoding: "utf8",
-        });
-        assert.equal(status, 0, stderr);
     });
 
     it("leaves only to kubeadm and containerd what they define", () => {

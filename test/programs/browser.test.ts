@@ -2,9 +2,9 @@ import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { ensureTools } from "../../../toolchain/buildTools";
-import { withTemporaryFolder } from "../../../toolchain/temporaryFolder";
-import { goldenFolder } from "../../support/golden";
+import { ensureTools } from "../../toolchain/buildTools";
+import { withTemporaryFolder } from "../../toolchain/temporaryFolder";
+import { goldenFolder } from "../support/golden";
 
 /** Runs in the page. Writes what a reader could not read into the page's title, as JSON. */
 const measure = `

@@ -2,9 +2,9 @@ import { strict as assert } from "node:assert";
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { containerdConfiguration, pauseImagePlaceholder } from "../../../components/hostFiles/containerdConfiguration";
-import { pieceFolder } from "../../../toolchain/locate";
-import { HostFolder } from "../../support/hostFolder";
+import { containerdConfiguration, pauseImagePlaceholder } from "../../components/hostFiles/containerdConfiguration";
+import { pieceFolder } from "../../toolchain/locate";
+import { HostFolder } from "../support/hostFolder";
 
 const pause = "registry.k8s.io/pause:3.10.2";
 

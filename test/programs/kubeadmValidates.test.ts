@@ -3,18 +3,18 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { etcdMemberConfiguration } from "../../../components/hostFiles/etcdConfiguration";
+import { etcdMemberConfiguration } from "../../components/hostFiles/etcdConfiguration";
 import {
     discoveryKubeconfigPath,
     initConfiguration,
     masterJoinConfiguration,
     upgradeConfiguration,
     workerJoinConfiguration,
-} from "../../../components/hostFiles/kubeadmConfiguration";
-import { type ClusterPlan, planCluster } from "../../../config/clusterPlan";
-import { kubeadmPath } from "../../../toolchain/locate";
-import { everyKubeadmSetting } from "../../support/configs/everyKubeadmSetting";
-import { hostKey, labPlan, otherCluster, smallCluster } from "../../support/configs/examples";
+} from "../../components/hostFiles/kubeadmConfiguration";
+import { type ClusterPlan, planCluster } from "../../config/clusterPlan";
+import { kubeadmPath } from "../../toolchain/locate";
+import { everyKubeadmSetting } from "../support/configs/everyKubeadmSetting";
+import { hostKey, labPlan, otherCluster, smallCluster } from "../support/configs/examples";
 
 describe("'kubeadm config validate'", () => {
     let folder: string;

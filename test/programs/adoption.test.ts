@@ -2,12 +2,12 @@ import { strict as assert } from "node:assert";
 import { execFileSync } from "node:child_process";
 import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { adoptionFiles, inspectionFiles } from "../../../components/hostFiles/adoptionFiles";
-import { planCluster } from "../../../config/clusterPlan";
-import type { ClusterConfig } from "../../../config/schema/cluster";
-import { smallCluster } from "../../support/configs/examples";
-import { assertGolden } from "../../support/golden";
-import { clusterConfiguration, MasterByHand, type ToldByCluster } from "../../support/masterByHand";
+import { adoptionFiles, inspectionFiles } from "../../components/hostFiles/adoptionFiles";
+import { planCluster } from "../../config/clusterPlan";
+import type { ClusterConfig } from "../../config/schema/cluster";
+import { smallCluster } from "../support/configs/examples";
+import { assertGolden } from "../support/golden";
+import { clusterConfiguration, MasterByHand, type ToldByCluster } from "../support/masterByHand";
 
 function adopting(changes: Partial<ClusterConfig> = {}) {
     const [first, ...others] = smallCluster().masters;

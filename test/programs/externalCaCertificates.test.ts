@@ -4,11 +4,11 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse } from "yaml";
-import { initConfiguration } from "../../../components/hostFiles/kubeadmConfiguration";
-import { planCluster } from "../../../config/clusterPlan";
-import { kubeadmPath } from "../../../toolchain/locate";
-import { externalCa, smallCluster } from "../../support/configs/examples";
-import { type Registered, register } from "../../support/engine/register";
+import { initConfiguration } from "../../components/hostFiles/kubeadmConfiguration";
+import { planCluster } from "../../config/clusterPlan";
+import { kubeadmPath } from "../../toolchain/locate";
+import { externalCa, smallCluster } from "../support/configs/examples";
+import { type Registered, register } from "../support/engine/register";
 
 /** Resources of certificate requests by the name that kubeadm uses. */
 const requests: Record<string, string> = {

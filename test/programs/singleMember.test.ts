@@ -1,6 +1,6 @@
 import { strict as assert } from "node:assert";
-import { kubectlPath } from "../../../toolchain/locate";
-import { HostFolder } from "../../support/hostFolder";
+import { kubectlPath } from "../../toolchain/locate";
+import { HostFolder } from "../support/hostFolder";
 
 /** Static pod from kubeadm, with a user's argument that needs quotes in YAML. */
 const staticPod = `apiVersion: v1

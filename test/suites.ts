@@ -1,0 +1,141 @@
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
+import { type BuildTool, ensureTools } from "../toolchain/buildTools";
+import { commandOnPath } from "../toolchain/commandOnPath";
+import { ensure, pulumiPieces } from "../toolchain/ensure";
+import { earlierBundles } from "../toolchain/kubernetes/bundle";
+import { pieceFolder } from "../toolchain/locate";
+import { projectFolder } from "../toolchain/projectState";
+import { longTest, longTests } from "./longTests";
+import { check, goModule, mocha, type Stage } from "./stages";
+
+/** A stage, and what must be installed or built before it runs. */
+interface Part extends Stage {
+    tools?: BuildTool[];
+    pieces?: string[];
+    needsRoot?: boolean;
+}
+
+const bin = (name: string) => join(projectFolder, "node_modules", ".bin", name);
+const inParallel = (files: string) => ["--parallel", "--jobs=2", files];
+const withoutLong = (name: string) => [`test/cluster/${name}.test.ts`, "--grep", "@long", "--invert"];
+const stepTests = inParallel("test/steps/*.test.ts");
+
+const sshTools: BuildTool[] = ["sshd", "ssh-keygen", "ssh-agent"];
+const aptTools: BuildTool[] = ["gpg", "dpkg-deb", "apt-ftparchive"];
+const withEngine = { tools: sshTools, pieces: pulumiPieces, needsRoot: true };
+const withLab = {
+    tools: [...sshTools, ...aptTools, "curl" as const],
+    pieces: [...pulumiPieces, "bundle", "lab-rootfs", "lab-rootfs@13", "kubernetes-e2e"],
+    needsRoot: true,
+};
+
+const quick: Part[] = [
+    check("lint", bin("biome"), ["ci", "--error-on-warnings", "."]),
+    check("types", bin("tsc"), ["--noEmit"]),
+    mocha("mocha", []),
+];
+
+const integration: Part[] = [
+    { ...onShellScripts("shellcheck", () => "shellcheck", ["--shell=bash"]), tools: ["git", "shellcheck"] },
+    {
+        ...onShellScripts("shfmt", () => join(pieceFolder("shfmt"), "bin", "shfmt"), ["-i", "2", "-ci", "-bn", "-d"]),
+        pieces: ["shfmt"],
+    },
+    {
+        ...mocha("programs", inParallel("test/programs/*.test.ts")),
+        tools: ["shellcheck", "chromium"],
+        pieces: [...pulumiPieces, "bundle"],
+    },
+    mocha("steps", stepTests, { env: { STEP_POINTS: "all" } }),
+    { ...mocha("plan", inParallel("test/plan/*.test.ts")), ...withEngine },
+    { ...mocha("preview", inParallel("test/preview/*.test.ts")), ...withEngine },
+    { ...mocha("outside", ["test/outside/*.test.ts"]), ...withLab },
+    { ...goModule("command-plugin", "toolchain/command-plugin"), ...withEngine },
+    { ...mocha("lab", ["test/lab/*.test.ts"]), ...withLab },
+    { ...mocha("cluster", withoutLong("cluster")), ...withLab },
+    { ...mocha("external-etcd", withoutLong("packages")), ...withLab },
+];
+
+const previousBundle = `bundle@${earlierBundles[0].version}`;
+
+/** Earlier software takes long to build, so only the tests that use it wait for it. */
+const earlierSoftware: Record<string, string[]> = {
+    adoptContainerd: ["containerd-1"],
+    adoptOthers: [previousBundle],
+    aptUpgrade: [previousBundle],
+    drift: [previousBundle],
+    externalCa: [previousBundle],
+    loadBalancersOnMasters: [previousBundle],
+    upgrade: [previousBundle],
+};
+
+/** The stages of each test command. */
+export const suites: Record<string, Part[]> = {
+    quick,
+    hosts: [mocha("steps", stepTests)],
+    integration,
+    all: [...quick, ...integration],
+    long: longTests.map((name) => ({
+        ...longTest(name),
+        ...withLab,
+        pieces: [...withLab.pieces, ...(earlierSoftware[name] ?? [])],
+    })),
+};
+
+/** Returns the stages of a suite that have these names, or all without names. */
+export function select(suite: string, names: string[]): Part[] {
+    const all = suites[suite];
+    const named = names.map((name) => {
+        const part = all.find(({ title }) => title === name);
+        if (!part) {
+            throw new Error(`There are no tests called "${name}". Choose from: ${titlesOf(all)}`);
+        }
+        return part;
+    });
+    return names.length > 0 ? named : all;
+}
+
+export function titlesOf(parts: Stage[]): string {
+    return parts.map(({ title }) => title).join(" ");
+}
+
+/** Programs that ordinary Linux machines have. The tests do not install them. */
+const basicPrograms = ["bash", "curl", "flock", "git", "openssl", "ssh-keygen", "tar"];
+
+/** Installs and builds what these stages need, and nothing else. */
+export async function provideFor(parts: Part[]): Promise<void> {
+    const forRoot = parts.filter(({ needsRoot }) => needsRoot);
+    if (forRoot.length > 0 && process.getuid?.() !== 0) {
+        throw new Error(`These tests start sshd or lab hosts, so run them as root (sudo): ${titlesOf(forRoot)}`);
+    }
+    ensureTools(parts.flatMap(({ tools = [] }) => tools));
+    const missing = basicPrograms.filter((program) => !commandOnPath(program));
+    if (missing.length > 0) {
+        throw new Error(`The tests need these programs: ${missing.join(", ")}. Install them, then run this again.`);
+    }
+    await ensure(...new Set(parts.flatMap(({ pieces = [] }) => pieces)));
+}
+
+/** @param program called only when the stage runs, because the program may have to be built first */
+function onShellScripts(title: string, program: () => string, args: string[]): Stage {
+    return { title, run: () => check(title, program(), [...args, ...shellScripts()]).run() };
+}
+
+/** Shell scripts that are in git, or are new and not ignored. */
+function shellScripts(): string[] {
+    const args = [
+        "ls-files",
+        "--cached",
+        "--others",
+        "--exclude-standard",
+        "--",
+        "*.sh",
+        "hosts",
+        ":!*.pl",
+        ":!*.template",
+        ":!hosts/.shellcheckrc",
+        ".ci/run",
+    ];
+    return execFileSync("git", args, { cwd: projectFolder, encoding: "utf8" }).trim().split("\n");
+}
