@@ -5,7 +5,8 @@ import type { Section } from "./section";
 /** Shows how long `npm start` takes on an empty cache, from the time that the cache has recorded for each piece. */
 export async function fromNothing(): Promise<Section> {
     const made = await ensure(...pulumiPieces, "lab-rootfs", "bundle");
-    const total = made.reduce((sum, { seconds }) => sum + seconds, 0);
+    const inTurn = made.filter(({ piece }) => piece.name !== "lab-rootfs");
+    const total = inTurn.reduce((sum, { seconds }) => sum + seconds, 0);
     return {
         title: "First start",
         date: new Date().toISOString(),
@@ -19,7 +20,7 @@ export async function fromNothing(): Promise<Section> {
                 titles: ["stage", "from", "time"],
                 rows: [
                     ...made.map(({ piece, source, seconds }) => [piece.name, source, inWords(seconds)]),
-                    ["total", "", inWords(total)],
+                    ["total", "without lab-rootfs, which is made meanwhile", inWords(total)],
                 ],
             },
         ],
