@@ -93,7 +93,10 @@ Your highly available cluster is up: three masters behind a load balancer, and a
   npm run kubectl -- get pods --all-namespaces
   npm run pulumi -- config set masterCount 5    and then   npm run pulumi -- up        five masters
   npm run lab -- crash m1                       and then   npm run kubectl -- get nodes   the API stays available
-  npm run pulumi -- destroy                     and then   npm run lab -- down         remove everything
+  npm run lab -- start m1                                                              m1 comes back
+  npm run pulumi -- destroy                     and then   npm run lab -- down         remove the cluster
+
+Downloaded and built programs stay in ${cacheRoot()}.
 `;
 
 runMain(main);
