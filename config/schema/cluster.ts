@@ -312,6 +312,15 @@ export const clusterConfig = z.strictObject({
     snapshots: snapshots
         .prefault({})
         .describe("Regular snapshots of etcd, on the host of each member that this program sets up."),
+    protect: z.boolean().default(false).describe("Makes `pulumi destroy` refuse to delete the cluster."),
+    retainDataDays: z
+        .int()
+        .min(0)
+        .max(365)
+        .default(7)
+        .describe(
+            "Days for which the host of an etcd member keeps its data, keys and snapshots after a reset, if the member has not left the cluster in order. `0` deletes them at once.",
+        ),
     drift: z
         .boolean()
         .default(false)
