@@ -1,7 +1,7 @@
 import type { types } from "@pulumi/command";
 import { snapshotKeyName } from "../components/etcd/snapshotStore";
 import { ageKey } from "../components/hostFiles/ageKey";
-import { clusterType, externalEtcdType, loadBalancerType } from "../components/pulumi/clusterTypes";
+import { clusterType, externalEtcdType, foundingType, loadBalancerType } from "../components/pulumi/clusterTypes";
 import { etcdMemberType, masterType, workerType } from "../components/pulumi/nodeTypes";
 import { stepTypes } from "../components/pulumi/pluginTypes";
 import { type Elevation, elevationOf } from "../components/ssh/sudo";
@@ -14,6 +14,8 @@ export interface HostInState {
     name: string;
     connection: Connection;
     elevation: Elevation;
+    /** Id of its cluster, if the state has one. A host with a different id refuses steps. */
+    clusterId?: string;
 }
 
 /** A cluster as recorded in a stack's state. */
@@ -50,9 +52,17 @@ export function clustersInState(exported: string): ClusterInState[] {
         .filter(({ type }) => type === clusterType)
         .map(({ urn }) => {
             const cluster = nameOf(urn);
-            const host = (part: Resource, step: string) =>
-                hostOf(cluster, nameOf(part.urn).slice(cluster.length + 1), childrenOf(part.urn), step);
             const parts = childrenOf(urn);
+            const id = parts
+                .filter(({ type }) => type === foundingType)
+                .flatMap((part) => childrenOf(part.urn))
+                .find((one) => nameOf(one.urn) === `${cluster}-id`)?.outputs?.result;
+            const withId = (host: HostInState): HostInState =>
+                id === undefined ? host : { ...host, clusterId: revealed(id) as string };
+            const host = (part: Resource, step: string) => {
+                const found = hostOf(cluster, nameOf(part.urn).slice(cluster.length + 1), childrenOf(part.urn), step);
+                return found && withId(found);
+            };
             const masters = parts.filter(
                 (part) => part.type === masterType && childrenOf(part.urn).some(({ urn }) => urn.endsWith("-join")),
             );
@@ -69,7 +79,7 @@ export function clustersInState(exported: string): ClusterInState[] {
                 }),
                 name: cluster,
                 masters: ofMasters,
-                workers: workersOf(cluster, urn, resources),
+                workers: workersOf(cluster, urn, resources).map(withId),
                 loadBalancers: loadBalancers.flatMap((part) => host(part, "install-load-balancer") ?? []),
                 etcdHosts: members?.flatMap((member) => host(member, "reset") ?? []) ?? ofMasters,
             };

@@ -22,10 +22,12 @@ export interface StepRun {
 
 /** Runs one step on several hosts at the same time, over the same connections as `pulumi up`. */
 export async function runStep({ hosts, step, files = [], say }: StepRun): Promise<Map<string, Outcome>> {
-    const stdin = `${await hostScripts(allScripts())}\n${deliver(files)}`;
+    const scripts = await hostScripts(allScripts());
+    const stdinOf = ({ clusterId }: HostInState): string =>
+        `${scripts}\n${clusterId === undefined ? "" : `#cluster ${clusterId}\n`}${deliver(files)}`;
     const command = unpackAndRun(step);
     return runCommands(
-        hosts.map((host) => ({ ...host, command, stdin })),
+        hosts.map((host) => ({ ...host, command, stdin: stdinOf(host) })),
         say,
     );
 }
