@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { inWords } from "../toolchain/duration";
 import { ensure, pulumiPieces } from "../toolchain/ensure";
+import { refuseTogether } from "../toolchain/parseRequest";
 import { projectFolder } from "../toolchain/projectState";
 import { runMain } from "../toolchain/runMain";
 import { table } from "../toolchain/table";
@@ -72,6 +73,8 @@ async function main(): Promise<number> {
         console.log(help);
         return known ? 0 : 1;
     }
+    refuseTogether(help, { page: values.page, rounds: values.rounds });
+    refuseTogether(help, { page: values.page, sizes: values.sizes });
     const options: BenchOptions = {
         rounds: values.rounds ? Number(values.rounds) : undefined,
         sizes: values.sizes?.split(",").map(Number),

@@ -1,8 +1,7 @@
 import { stdin, stdout } from "node:process";
 import { createInterface } from "node:readline/promises";
-import { parseArgs } from "node:util";
 import { commandLine } from "../toolchain/commandLine";
-import { defaultFolder, helpIfAsked } from "../toolchain/parseRequest";
+import { parseRequest, refuseTogether } from "../toolchain/parseRequest";
 import { runMain } from "../toolchain/runMain";
 import { forgetLostCluster } from "./allLost";
 import { recover } from "./recover";
@@ -23,17 +22,16 @@ docs/recovery.md and docs/operations/snapshots.md.
   --cwd FOLDER      folder of the Pulumi program; default: this project
   --yes             does not ask for confirmation`;
 
-interface Request {
-    from?: string;
-    snapshot?: string;
-    "all-lost": boolean;
-    stack?: string;
-    cwd: string;
-    yes: boolean;
-}
-
 async function main(): Promise<number> {
-    const { from, snapshot, "all-lost": allLost, stack, cwd, yes } = requestOf(process.argv.slice(2));
+    const { values } = parseRequest(usage, {
+        from: { type: "string" },
+        snapshot: { type: "string" },
+        "all-lost": { type: "boolean" },
+        yes: { type: "boolean", short: "y" },
+    });
+    const { from, snapshot, "all-lost": allLost, stack, cwd, yes } = values;
+    refuseTogether(usage, { "all-lost": allLost, snapshot });
+    refuseTogether(usage, { "all-lost": allLost, from });
     const options = {
         stack,
         folder: cwd,
@@ -43,28 +41,13 @@ async function main(): Promise<number> {
     if (allLost) {
         return forgetLostCluster(options);
     }
-    return snapshot ? restore({ ...options, from, snapshot }) : recover({ ...options, from: from as string });
-}
-
-function requestOf(args: string[]): Request {
-    const options = {
-        from: { type: "string" as const },
-        snapshot: { type: "string" as const },
-        "all-lost": { type: "boolean" as const, default: false },
-        stack: { type: "string" as const, short: "s" },
-        cwd: { type: "string" as const, default: defaultFolder },
-        yes: { type: "boolean" as const, short: "y", default: false },
-    };
-    helpIfAsked(usage);
-    try {
-        const request = parseArgs({ args, options }).values;
-        if (!request.from && !request.snapshot && !request["all-lost"]) {
-            throw new Error("--from HOST, --snapshot NAME or --all-lost is missing");
-        }
-        return request;
-    } catch (error) {
-        throw new Error(`${(error as Error).message}\n\n${usage}`);
+    if (snapshot !== undefined) {
+        return restore({ ...options, from, snapshot });
     }
+    if (!from) {
+        throw new Error(`--from HOST, --snapshot NAME or --all-lost is missing\n\n${usage}`);
+    }
+    return recover({ ...options, from });
 }
 
 async function ask(): Promise<boolean> {

@@ -2,7 +2,7 @@ import { type ClusterInState, clustersInState } from "../recover/clusterInState"
 import { runStep } from "../recover/hostSteps";
 import { StackState } from "../recover/stackState";
 import { commandLine } from "../toolchain/commandLine";
-import { parseRequest } from "../toolchain/parseRequest";
+import { parseRequest, refuseTogether } from "../toolchain/parseRequest";
 import { runMain } from "../toolchain/runMain";
 import { listSnapshots, snapshotsInWords } from "./snapshots";
 import { testedRestoreInWords, testRestore } from "./testRestore";
@@ -21,6 +21,7 @@ const flag = { type: "boolean" as const };
 
 async function main(): Promise<number> {
     const { list, test, key, stack, cwd } = parseRequest(usage, { list: flag, test: flag, key: flag }).values;
+    refuseTogether(usage, { list, test, key });
     const say = (words: string) => console.error(words);
     const state = await StackState.open({ stack, folder: cwd });
     const clusters = clustersInState(state.export("--show-secrets"));

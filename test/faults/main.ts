@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { ensure, pulumiPieces } from "../../toolchain/ensure";
 import { earlierBundles } from "../../toolchain/kubernetes/bundle";
+import { refuseTogether } from "../../toolchain/parseRequest";
 import { projectFolder } from "../../toolchain/projectState";
 import { runMain } from "../../toolchain/runMain";
 import { Campaign, report } from "./campaign";
@@ -49,6 +50,7 @@ async function main(): Promise<number> {
         console.log(help);
         return 0;
     }
+    refuseTogether(help, { list: options.list, report: options.report });
     if (options.report) {
         writeFileSync(join(projectFolder, "docs", "faults.md"), pageOf(report().results()));
         return 0;
