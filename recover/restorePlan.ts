@@ -34,9 +34,16 @@ export function planRestore(
     const answering = (hosts: HostInState[]) => hosts.filter((host) => !listed.silent.has(host.name));
     const found = listed.snapshots.filter((one) => one.name === name);
     const able = answering(cluster.etcdHosts).filter((host) => !from || host.name === from);
+    const listing = able.find((host) => !listed.unlisted.has(host.name));
     const member =
         able.find((host) => found.some((one) => one.host === host.name)) ??
-        (found.some(({ host }) => !host) ? able[0] : undefined);
+        (found.some(({ host }) => !host) ? listing : undefined);
+    if (!member && !listing && able.length > 0) {
+        const reasons = able.map((host) => `${host.name}: ${listed.unlisted.get(host.name)}`).join("\n");
+        throw new Error(
+            `The snapshot ${name} may be in S3, but the bucket cannot be listed.\n${reasons}\nNothing was changed.`,
+        );
+    }
     if (!member) {
         throw new Error(`No reachable host of etcd has the snapshot ${name}. There are:\n${snapshotsInWords(listed)}`);
     }

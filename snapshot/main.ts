@@ -47,7 +47,9 @@ async function main(): Promise<number> {
         if (!list) {
             failures.push(...(await takeSnapshots(cluster, say)));
         }
-        console.log(snapshotsInWords(await listSnapshots(cluster.etcdHosts, say)));
+        const listed = await listSnapshots(cluster.etcdHosts, say);
+        console.log(snapshotsInWords(listed));
+        failures.push(...[...listed.unlisted.keys()].map((host) => `${host} cannot list the bucket`));
     }
     failures.forEach(say);
     return failures.length > 0 ? 1 : 0;
@@ -57,7 +59,7 @@ async function main(): Promise<number> {
 async function takeSnapshots({ etcdHosts }: ClusterInState, say: (words: string) => void): Promise<string[]> {
     const outcomes = await runStep({ hosts: etcdHosts, step: "snapshot", say });
     return [...outcomes].flatMap(([host, outcome]) =>
-        "failed" in outcome ? [`${host} has taken no snapshot: ${outcome.failed}`] : [],
+        "failed" in outcome ? [`the snapshot on ${host} has failed: ${outcome.failed}`] : [],
     );
 }
 

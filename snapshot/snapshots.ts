@@ -10,7 +10,7 @@ export interface Snapshot {
     name: string;
     /** RFC 3339 */
     taken: string;
-    /** Bytes. */
+    /** Bytes; for a stored one, after compression. */
     size: number;
     /** Number of objects; unknown for a stored one. */
     keys?: number;
@@ -23,6 +23,8 @@ export interface ListedSnapshots {
     snapshots: Snapshot[];
     /** Hosts that did not answer, with the reason. */
     silent: Map<string, string>;
+    /** Hosts that cannot list the bucket, with the reason. */
+    unlisted: Map<string, string>;
     /** Masters that an unfinished restore needs. */
     keepingSettings: string[];
 }
@@ -35,20 +37,27 @@ export async function listSnapshots(hosts: HostInState[], say: (words: string) =
 export function listed(outcomes: Map<string, Outcome>): ListedSnapshots {
     const snapshots: Snapshot[] = [];
     const silent = new Map<string, string>();
+    const unlisted = new Map<string, string>();
     const keepingSettings: string[] = [];
     for (const [host, outcome] of outcomes) {
         if ("failed" in outcome) {
             silent.set(host, outcome.failed);
-        } else {
-            const lines = outcome.stdout.split("\n").filter(Boolean);
-            snapshots.push(...lines.filter((line) => line !== "keeps-settings").map((line) => parse(host, line)));
-            keepingSettings.push(...(lines.includes("keeps-settings") ? [host] : []));
+            continue;
+        }
+        for (const line of outcome.stdout.split("\n").filter(Boolean)) {
+            if (line === "keeps-settings") {
+                keepingSettings.push(host);
+            } else if (line.startsWith("unlisted=")) {
+                unlisted.set(host, line.slice("unlisted=".length));
+            } else {
+                snapshots.push(parse(host, line));
+            }
         }
     }
     // Each host lists the stored ones.
     const all = new Map(snapshots.map((one) => [`${one.host} ${one.name}`, one]));
     const newestFirst = [...all.values()].sort((one, other) => other.taken.localeCompare(one.taken));
-    return { snapshots: newestFirst, silent, keepingSettings };
+    return { snapshots: newestFirst, silent, unlisted, keepingSettings };
 }
 
 /** "KEY=VALUE<tab>KEY=VALUE…" */
@@ -60,7 +69,7 @@ function parse(host: string, line: string): Snapshot {
 }
 
 /** Describes snapshots in a table, for a person who chooses one. */
-export function snapshotsInWords({ snapshots, silent }: ListedSnapshots): string {
+export function snapshotsInWords({ snapshots, silent, unlisted }: ListedSnapshots): string {
     const rows = snapshots.map(({ host, name, taken, size, keys, kubernetes }) => [
         name,
         host ?? "(S3)",
@@ -70,7 +79,9 @@ export function snapshotsInWords({ snapshots, silent }: ListedSnapshots): string
         kubernetes ?? "",
     ]);
     const titles = ["snapshot", "host", "taken", "size", "objects", "Kubernetes"];
-    return [table(titles, rows), ...[...silent].map(([host, reason]) => `${host} does not answer: ${reason}`)].join(
-        "\n",
-    );
+    return [
+        table(titles, rows),
+        ...[...silent].map(([host, reason]) => `${host} does not answer: ${reason}`),
+        ...[...unlisted].map(([host, reason]) => `${host}: ${reason}`),
+    ].join("\n");
 }

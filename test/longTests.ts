@@ -23,7 +23,12 @@ const file = join(projectFolder, "docs", "measurements", "long-tests.json");
 
 /** The code that each test is about, in addition to the test itself. A change there makes its last result stale. */
 export const subjects: Record<string, string[]> = {
-    snapshots: ["hosts/lib/etcd/snapshot-store.sh", "components/etcd/snapshotStore.ts", "recover/allLost.ts"],
+    snapshots: [
+        "hosts/lib/etcd/s3.sh",
+        "hosts/lib/etcd/snapshot-store.sh",
+        "components/etcd/snapshotStore.ts",
+        "recover/allLost.ts",
+    ],
     snapshotsOfExternalEtcd: ["hosts/lib/etcd/restore.sh", "hosts/steps/follow-restore.sh", "recover/restore.ts"],
     adopt: ["hosts/lib/adoption", "components/cluster/adoption.ts"],
     adoptContainerd: ["hosts/lib/packages/containerd-upgrade.sh", "hosts/lib/node/containerd.sh"],

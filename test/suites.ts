@@ -44,7 +44,7 @@ const integration: Part[] = [
     },
     {
         ...mocha("programs", inParallel("test/programs/*.test.ts")),
-        tools: ["shellcheck", "chromium"],
+        tools: ["age", "shellcheck", "chromium"],
         pieces: [...pulumiPieces, "bundle"],
     },
     mocha("steps", stepTests, { env: { STEP_POINTS: "all" } }),

@@ -15,6 +15,7 @@ interface Tool {
  * For that reason "go" is not in the list (see go.ts), but the Go that bootstraps it is.
  */
 const tools = {
+    age: { package: "age", shownBy: "age" },
     "apt-ftparchive": { package: "apt-utils", shownBy: "apt-ftparchive" },
     "bootstrap-go": { package: "golang-go", shownBy: "go" },
     "ca-certificates": { package: "ca-certificates", shownBy: "/etc/ssl/certs/ca-certificates.crt" },

@@ -14,6 +14,7 @@ name=$(snapshot_time)
 keep_snapshot "$name"
 if has_store && is_leader; then
   . "$store_settings"
+  trap 'rm -f "$snapshots"/*.tmp' EXIT
   store_snapshot "$name"
   forget_old_stored_snapshots
 fi

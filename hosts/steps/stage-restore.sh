@@ -36,9 +36,7 @@ fi
 [ "$unfinished" = yes ] || rm -rf "$restoring"
 if ! is_whole "$snapshots/$SNAPSHOT" && has_store; then
   . "$store_settings"
-  snapshot_size=$(stored_snapshots | awk -v name="$SNAPSHOT" '$1 == name { print $3 }')
   make_snapshot_folder
-  refuse_full_disk "$snapshots"
   fetch_snapshot "$SNAPSHOT" "$snapshots/fetched"
   write_out_files "$snapshots/fetched"
   mv "$snapshots/fetched/$SNAPSHOT".{db,conf} "$snapshots"

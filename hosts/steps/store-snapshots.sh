@@ -2,6 +2,7 @@
 set -euo pipefail
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
+. "$STEP_LIB/etcd/s3.sh"
 . "$STEP_LIB/etcd/snapshot-store.sh"
 . "$STEP_LIB/packages/apt.sh"
 . /etc/kubeadm-ha/host.conf
@@ -11,8 +12,9 @@ receive_files
 . "$store_settings.new"
 refuse_old_curl
 command -v age >/dev/null || apt_install --no-install-recommends age
+mkdir -p /run/kubeadm-ha
 echo "$NODE_NAME" >/run/kubeadm-ha/store-check
-s3_or_die "a test object cannot be stored" PUT "/${S3_PREFIX}check-$NODE_NAME" /run/kubeadm-ha/store-check
-s3_or_die "a test object cannot be deleted" DELETE "/${S3_PREFIX}check-$NODE_NAME"
+store_object "a test object" "check-$NODE_NAME" /run/kubeadm-ha/store-check
+s3 "a test object cannot be deleted" DELETE "$(object_path "check-$NODE_NAME")"
 mv -f "$store_settings.new" "$store_settings"
 say "can store snapshots in the bucket $S3_BUCKET"

@@ -23,7 +23,7 @@ get_newest_snapshot() {
   stored=no
   if has_store; then
     . "$store_settings"
-    name=$(stored_snapshots | tail -n 1 | cut -d' ' -f1) || die "the bucket $S3_BUCKET cannot be listed" "look at $STEP_LOG on this host"
+    name=$(stored_snapshots | tail -n 1 | cut -d' ' -f1)
     [ -n "$name" ] || die "the bucket $S3_BUCKET has no snapshot" "take one with 'npm run snapshot'"
     stored=yes
     fetch_snapshot "$name" "$test_folder"

@@ -32,12 +32,12 @@ describe("snapshots in S3 @long", function () {
     it("are encrypted, and a changed byte is noticed", async () => {
         cluster.kubectl("create", "secret", "generic", "kept", "--from-literal=word=unmistakable");
         const name = cluster.stack.takeSnapshot();
-        const file = `snapshots/${name}.tar.age`;
+        const file = `snapshots/${name}.tar.gz.age`;
         assert.equal(await server.inBucket(`grep -rlaE 'unmistakable|kube-system' . | wc -l`), "0");
         assert.match(await server.inBucket(`head -c 21 ${file}`), /^age-encryption.org\/v1/);
 
         await cluster.lab.ssh("m1", `rm /var/lib/kubeadm-ha/snapshots/${name}.*`);
-        await server.inBucket(`cp ${file} /srv/whole && printf x | dd of=${file} bs=1 seek=300000 conv=notrunc`);
+        await server.inBucket(`cp ${file} /srv/whole && printf xxxx | dd of=${file} bs=1 seek=3000 conv=notrunc`);
         assert.match(cluster.stack.restore(name).output, /the stored snapshot .* is damaged/);
         await server.inBucket(`cat /srv/whole >${file}`);
         assert.equal(cluster.kubectl("get", "secret", "kept", "--output=jsonpath={.data.word}"), "dW5taXN0YWthYmxl");
@@ -78,7 +78,7 @@ describe("snapshots in S3 @long", function () {
     });
 
     it("bring the cluster back after all of its hosts were lost", async () => {
-        const name = /\d{4}-\S+(?=\.tar\.age)/.exec(await server.inBucket("ls snapshots"))?.[0] ?? "";
+        const name = /\d{4}-\S+(?=\.tar\.gz\.age)/.exec(await server.inBucket("ls snapshots"))?.[0] ?? "";
         const namespace = () => cluster.kubectl("get", "namespace", "kube-system", "--output=jsonpath={.metadata.uid}");
         const former = namespace();
         assert.match(cluster.stack.forgetLostCluster().output, /The cluster is not lost/);

@@ -112,7 +112,7 @@ make_room() {
 has_room() {
   local size used free
   size=$(stat --format %s /var/lib/etcd/member/snap/db)
-  used=$(newest_first '[0-9]*' | xargs --no-run-if-empty stat --format %s | awk '{ sum += $1 } END { printf "%d", sum }')
+  used=$(newest_first '[0-9]*' | xargs --no-run-if-empty stat --format %s | awk '{ sum += $1 } END { printf "%.0f", sum }') # mawk's %d ends at 2 GiB
   free=$(free_space "$snapshots")
   [ $(((used + size) * 100)) -le $(((used + free) * snapshot_share)) ] && [ "$free" -ge "$(needed_space)" ]
 }
@@ -129,11 +129,15 @@ needed_space() {
 }
 
 refuse_full_disk() {
-  local folder free needed
+  local folder needed
   needed=$(needed_space)
-  for folder in "$@"; do
-    free=$(free_space "$folder")
-    [ "$free" -ge "$needed" ] || die "there is no room for a snapshot of etcd in $folder: $((needed / 1048576)) MiB are needed, $((free / 1048576)) are free" \
-      "free disk space, then run 'pulumi up' again; earlier snapshots are in $snapshots"
-  done
+  for folder in "$@"; do require_space "$folder" "$needed"; done
+}
+
+# require_space FOLDER BYTES
+require_space() {
+  local free
+  free=$(free_space "$1")
+  [ "$free" -ge "$2" ] || die "there is no room for a snapshot of etcd in $1: $(($2 / 1048576)) MiB are needed, $((free / 1048576)) are free" \
+    "free disk space, then run 'pulumi up' again; earlier snapshots are in $snapshots"
 }
