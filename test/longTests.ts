@@ -60,7 +60,12 @@ export const subjects: Record<string, string[]> = {
     rotation: ["hosts/lib/certificates/ca-rotation.sh", "hosts/lib/control-plane/ca-rotation.sh", "components/pki"],
     secrets: ["components", "hosts/lib/core"],
     servingCertificates: ["hosts/lib/certificates/serving-certificate.sh", "components/pki"],
-    settings: ["hosts/lib/control-plane", "hosts/lib/node/kubelet.sh", "hosts/lib/node/containerd-config.sh"],
+    settings: [
+        "hosts/lib/control-plane",
+        "hosts/lib/core/rollback.sh",
+        "hosts/lib/node/kubelet.sh",
+        "hosts/lib/node/containerd-config.sh",
+    ],
     takenBack: ["hosts/steps", "hosts/lib/node", "package/hostStep.ts"],
     upgrade: [
         "hosts/lib/control-plane",

@@ -159,7 +159,6 @@ describe("containerd configuration on a host", () => {
             is_member_by_hand() { false; }
             dpkg-query() { [ ! -e "${folder}/packaged" ] || echo " ${folder}/config.toml $(md5sum <"${folder}/packaged" | cut -d" " -f1)"; }
             wanted_containerd_config() { cat "${folder}/wanted"; }
-            keep_containerd_config() { :; }
             make_containerd_config
             check_containerd_config
             place_containerd_config`;

@@ -7,16 +7,20 @@ readonly lib_backup_manifests=1
 . "$STEP_LIB/control-plane/files.sh"
 . "$STEP_LIB/control-plane/restart.sh"
 . "$STEP_LIB/core/disk.sh"
+. "$STEP_LIB/core/rollback.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/etcd/etcd.sh"
 . "$STEP_LIB/node/manifests.sh"
 . "$STEP_LIB/node/node.sh"
 
-readonly kept_manifests=/var/lib/kubeadm-ha/before-change/manifests
+readonly kept_manifests=$before_change/manifests
+backups["manifests"]=$kept_manifests
 
-keep_manifests() {
-  [ ! -d "$kept_manifests" ] || return 0
+keep_manifests() { begin_change manifests; }
+verify_manifests() { within 240 steady 10 control_plane_healthy; }
+
+save_manifests() {
   rm -rf "$kept_manifests.new"
   (umask 077 && mkdir -p "$kept_manifests.new" && cp "$manifests"/*.yaml "$kept_manifests.new")
   if [ -d "$control_plane_files" ]; then cp --archive "$control_plane_files" "$kept_manifests.new/files"; fi
@@ -24,8 +28,7 @@ keep_manifests() {
   mv -T "$kept_manifests.new" "$kept_manifests"
 }
 
-# Restores the backup. Returns 1 if the control plane does not become healthy with it either.
-put_back_manifests() {
+restore_manifests() {
   local file newer_etcd=no
   if upgraded_etcd_serves; then newer_etcd=yes; fi
   run systemctl stop kubelet || true
@@ -35,8 +38,6 @@ put_back_manifests() {
     if [ "$newer_etcd-${file##*/}" != yes-etcd.yaml ]; then put_manifest "$file"; fi
   done
   run systemctl start kubelet || true
-  within 240 steady 10 control_plane_healthy || return 1
-  rm -rf "$kept_manifests"
 }
 
 # Checks for an upgraded etcd that is healthy. It is not restored, because its data cannot be downgraded after all
@@ -46,16 +47,15 @@ upgraded_etcd_serves() {
     && etcdctl endpoint health >/dev/null 2>&1
 }
 
-# Restores the backup after an interrupted step if the control plane is not healthy. Healthy new manifests stay, and the
-# change continues from there.
-put_back_unhealthy_manifests() {
-  [ -d "$kept_manifests" ] && ! within 60 control_plane_healthy || return 0
+# Healthy new manifests stay, and the change continues from there.
+mend_manifests() {
+  ! within 60 control_plane_healthy || return 0
   if [ "$ETCD" = stacked ] && etcdctl endpoint health >/dev/null 2>&1 && ! within 20 no_other_member_is_dead; then
     say "its control plane is not healthy after an interrupted change, and stays as it is while another etcd member is down"
     return
   fi
   say "its control plane is not healthy after an interrupted change; restores the previous settings"
-  put_back_manifests || say "its control plane is not healthy with the previous settings either"
+  roll_back manifests || say "its control plane is not healthy with the previous settings either"
 }
 
 # Prints the names of the control-plane components that have an exited container.

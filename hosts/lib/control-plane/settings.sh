@@ -14,6 +14,7 @@ readonly lib_settings=1
 . "$STEP_LIB/control-plane/kubeadm-phase.sh"
 . "$STEP_LIB/control-plane/present-configuration.sh"
 . "$STEP_LIB/control-plane/restart.sh"
+. "$STEP_LIB/core/rollback.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/version.sh"
 . "$STEP_LIB/core/wait.sh"
@@ -47,10 +48,10 @@ follow_settings() {
     changed=$(changed_manifests)
     if control_plane_files_differ; then changed+="${changed:+$'\n'}files"; fi
     follow_names
-  elif [ -d "$kept_manifests" ] && control_plane_healthy; then
-    rm -rf "$kept_manifests" # of an interrupted update of etcd
+  elif is_changing manifests && control_plane_healthy; then
+    end_change manifests # of an interrupted update of etcd
   fi
-  if [ -n "$changed" ] || { [ "${ADOPTED:-no}" != yes ] && [ -d "$kept_manifests" ]; }; then
+  if [ -n "$changed" ] || { [ "${ADOPTED:-no}" != yes ] && is_changing manifests; }; then
     change_control_plane "$changed" "$due"
   elif [ "$due" = yes ]; then
     say "renews its certificates, the first of which expires at $(date_of "$(first_end)"), and restarts its control plane"
@@ -112,17 +113,14 @@ settings_of() { grep -v -e '--initial-cluster' "$1"; }
 change_control_plane() {
   if grep -qx etcd <<<"$1"; then refuse_older_members "$(etcd_version_in "$wanted_manifests/etcd.yaml")"; fi
   say "its control plane gets new settings: $(tr '\n' ' ' <<<"${1:-those of an interrupted change}")"
-  keep_manifests
+  begin_change manifests
   if [ "$2" = yes ]; then restart_control_plane renew_and_replace; else restart_control_plane replace_manifests; fi
   confirm_manifests "the configured settings" \
     "correct the setting that the lines above report, under kubeadm.clusterConfiguration or in a patch, then run 'pulumi up' again"
 }
 
 # confirm_manifests CHANGE ADVICE: restores the previous manifests if the control plane does not become healthy.
-confirm_manifests() {
-  within 240 steady 10 control_plane_healthy || refuse_manifests "$@"
-  rm -rf "$kept_manifests"
-}
+confirm_manifests() { confirm_change manifests "$@"; }
 
 renew_and_replace() {
   renew_certificates
@@ -140,7 +138,7 @@ refuse_manifests() {
   ill=$(ill_components)
   words=$(words_of "$ill")
   say "its control plane does not become healthy; restores the previous manifests"
-  put_back_manifests || die "the control plane is healthy neither with $1 nor with the previous manifests" \
+  roll_back manifests || die "the control plane is healthy neither with $1 nor with the previous manifests" \
     "look at 'crictl ps -a' and 'crictl logs' on this host"
   log_line "last lines of the containers' logs:"$'\n'"$words"
   die "the control plane does not become healthy with $1 (look at: $(paste -sd ' ' <<<"${ill:-all of it}")); the previous manifests are restored, and no other master was changed" "$2"

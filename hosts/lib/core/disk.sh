@@ -19,8 +19,5 @@ put_marker() {
   sync "$(dirname "$1")"
 }
 
-# keep_copy FILE COPY [MODE]: saves a copy that survives a power loss. Default mode: 0600.
-keep_copy() {
-  install -D -m "${3:-0600}" "$1" "$2.tmp"
-  put_marker "$2"
-}
+# keep_copy FILE COPY: saves a copy that survives a power loss. Only root can read it.
+keep_copy() { install -D -m 0600 "$1" "$2.tmp" && put_marker "$2"; }

@@ -5,7 +5,7 @@
 
 [[ -v lib_external_member_settings ]] && return
 readonly lib_external_member_settings=1
-. "$STEP_LIB/core/disk.sh"
+. "$STEP_LIB/core/rollback.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/version.sh"
 . "$STEP_LIB/core/wait.sh"
@@ -19,12 +19,15 @@ readonly lib_external_member_settings=1
 . "$STEP_LIB/node/node.sh"
 . "$STEP_LIB/packages/node-upgrade.sh"
 
-# Backup of the previous static pod, until the member is healthy with the new one.
-readonly kept_pod=/var/lib/kubeadm-ha/before-change/etcd.yaml
+backups["etcd_pod"]=$before_change/etcd.yaml
 
 follow_member_settings() {
   render_pod
-  if [ -e "$kept_pod" ] || ! cmp -s "$wanted_manifests/etcd.yaml" "$static_pod"; then change_member; fi
+  if ! cmp -s "$wanted_manifests/etcd.yaml" "$static_pod"; then
+    change_member
+  elif is_changing etcd_pod; then
+    confirm_change etcd_pod # an interrupted step installed it, and kubelet would not start it again
+  fi
   rm -rf "$wanted_manifests"
 }
 
@@ -42,14 +45,12 @@ follow_member_kubelet_settings() {
   ! cmp -s "$wanted" "$kubelet_settings" || return 0
   refuse_while_another_member_is_dead
   say "kubelet gets new settings"
-  keep_copy "$kubelet_settings" "$kept_kubelet_settings"
+  begin_change kubelet
   move_leadership_away || die "etcd's leadership could not be handed over"
   install -m 0644 "$wanted" "$kubelet_settings"
-  run systemctl restart kubelet || true
-  within 90 steady 5 kubelet_healthy || refuse_kubelet_settings
+  try_kubelet_settings
   wait_until 120 "this host's etcd answers for 10 s" steady 10 member_answers
-  sync "$kubelet_settings"
-  rm -f "$kept_kubelet_settings"
+  end_change kubelet
 }
 
 argument_of() { argument "$static_pod" "$1"; }
@@ -67,42 +68,35 @@ refuse_unsupported_etcd() {
 }
 
 change_member() {
-  if cmp -s "$wanted_manifests/etcd.yaml" "$static_pod"; then
-    # An interrupted step installed this static pod. kubelet has read it since, and would not start it again.
-    within 120 steady 10 member_answers || put_back_pod
-  else
-    replace_pod
-  fi
-  rm -f "$kept_pod"
-}
-
-replace_pod() {
-  local before
-  if [ ! -e "$kept_pod" ]; then refuse_unsupported_etcd; fi
+  is_changing etcd_pod || refuse_unsupported_etcd
   have_image "$(image_in "$wanted_manifests/etcd.yaml")"
   refuse_while_another_member_is_dead
   say "updates its etcd from $(etcd_version_in "$static_pod") to $(etcd_version_in "$wanted_manifests/etcd.yaml"), with the configured settings"
   keep_member_snapshot
-  if [ ! -e "$kept_pod" ]; then keep_copy "$static_pod" "$kept_pod"; fi
+  apply_change etcd_pod replace_pod
+}
+
+replace_pod() {
+  local before
   move_leadership_away || die "etcd's leadership could not be handed over"
   before=$(etcd_container)
   put_manifest "$wanted_manifests/etcd.yaml"
-  { within 240 etcd_restarted "$before" && within 120 steady 10 member_answers; } || put_back_pod
+  within 240 etcd_restarted "$before" || refuse_etcd_pod
 }
 
-# Restores the previous static pod if a step was interrupted before the member was healthy with the new one.
-put_back_unhealthy_pod() {
-  [ -e "$kept_pod" ] && ! within 60 member_answers || return 0
+save_etcd_pod() { keep_copy "$static_pod" "${backups[etcd_pod]}"; }
+restore_etcd_pod() { put_manifest "${backups[etcd_pod]}" && { within 120 member_answers || true; }; } # kubelet restarts it
+verify_etcd_pod() { within 120 steady 10 member_answers; }
+
+mend_etcd_pod() {
+  ! within 60 member_answers || return 0
   say "its etcd does not answer after an interrupted change; restores the previous static pod"
-  put_manifest "$kept_pod"
-  if within 120 steady 10 member_answers; then rm -f "$kept_pod"; fi
+  roll_back etcd_pod || true
 }
 
-put_back_pod() {
+refuse_etcd_pod() {
   say "its etcd does not become healthy; restores the previous static pod"
-  put_manifest "$kept_pod"
-  within 240 steady 10 member_answers || die "etcd is healthy neither with the configured settings nor with the previous ones" "look at 'crictl ps -a' and 'crictl logs' on this host"
-  rm -f "$kept_pod"
+  roll_back etcd_pod || die "etcd is healthy neither with the configured settings nor with the previous ones" "look at 'crictl ps -a' and 'crictl logs' on this host"
   die "etcd does not become healthy with the configured settings; the previous ones are restored, and no other member was changed" \
     "fix the error in etcd's log ('crictl ps -a', 'crictl logs' on this host), then run 'pulumi up' again"
 }

@@ -5,9 +5,10 @@
 [[ -v lib_backup_files ]] && return
 readonly lib_backup_files=1
 . "$STEP_LIB/core/disk.sh"
+. "$STEP_LIB/core/rollback.sh"
 . "$STEP_LIB/core/say.sh"
 
-readonly kept_files=/var/lib/kubeadm-ha/before-change/files
+readonly kept_files=$before_change/files
 
 # Prints kubeadm's files as paths below /, each followed by a null byte. The files of the CAs and of the service
 # accounts do not change.

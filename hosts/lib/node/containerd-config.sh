@@ -5,7 +5,6 @@
 
 [[ -v lib_containerd_config ]] && return
 readonly lib_containerd_config=1
-. "$STEP_LIB/core/disk.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/images.sh"
@@ -17,15 +16,11 @@ readonly containerd_config=$containerd_folder/config.toml
 readonly own_containerd_config=$containerd_folder/kubeadm-ha.toml
 # The config.toml from before kubeadm-ha. It stays in the same folder, because its imports can be relative.
 readonly found_containerd_config=$containerd_folder/config-before-kubeadm-ha.toml
-# Backups of the previous files, until containerd runs with the new ones.
-readonly kept_containerd_config=/var/lib/kubeadm-ha/containerd-before.toml
-readonly kept_own_containerd_config=/var/lib/kubeadm-ha/containerd-before-own.toml
 # Exists on a node whose config.toml is still the one from before kubeadm-ha. Without this marker, version 0.1.0 wrote
 # the whole file.
 readonly found_config_marker=/var/lib/kubeadm-ha/containerd-config-found
 
 containerd_is_configured() {
-  [ ! -e "$kept_containerd_config" ] || return 1
   # Version 0.1.0 wrote the settings into config.toml itself. If they are the same, containerd is not restarted only to
   # move them.
   cmp -s "$own_containerd_config.new" "$containerd_config" \
@@ -180,24 +175,9 @@ say_what_is_kept() {
 # Replaces config.toml last, after its imports are on the disk.
 place_containerd_config() {
   local file
-  keep_containerd_config
   for file in "$found_containerd_config" "$own_containerd_config" "$containerd_config"; do
     [ -e "$file.new" ] || continue
     sync "$file.new"
     mv -f "$file.new" "$file"
   done
 }
-
-keep_containerd_config() {
-  [ -e "$containerd_config" ] && [ ! -e "$kept_containerd_config" ] || return 0
-  rm -f "$kept_own_containerd_config"
-  if [ -e "$own_containerd_config" ]; then keep_copy "$own_containerd_config" "$kept_own_containerd_config"; fi
-  keep_copy "$containerd_config" "$kept_containerd_config" "$(stat -c %a "$containerd_config")"
-}
-
-put_back_kept_config() {
-  if [ -e "$kept_own_containerd_config" ]; then mv -f "$kept_own_containerd_config" "$own_containerd_config"; else rm -f "$own_containerd_config"; fi
-  mv -f "$kept_containerd_config" "$containerd_config"
-}
-
-forget_kept_config() { rm -f "$kept_containerd_config" "$kept_own_containerd_config" "$found_config_marker"; }

@@ -5,26 +5,37 @@
 readonly lib_containerd=1
 . "$STEP_LIB/core/disk.sh"
 . "$STEP_LIB/core/proxy.sh"
+. "$STEP_LIB/core/rollback.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/node/containerd-config.sh"
 . "$STEP_LIB/node/containerd-version.sh"
 . "$STEP_LIB/node/identity.sh"
 
+# containerd's settings outlast a reset, so their backup does, too.
+readonly kept_containerd_config=/var/lib/kubeadm-ha/containerd-before.toml
+readonly kept_own_containerd_config=/var/lib/kubeadm-ha/containerd-before-own.toml
+backups["containerd"]="$kept_containerd_config $kept_own_containerd_config"
+
 # Pods keep running while containerd restarts, unless its settings are wrong.
 configure_containerd() {
   refuse_old_containerd
   make_containerd_config
-  if containerd_is_configured && containerd_is_current && containerd_has_proxy; then
+  if ! is_changing containerd && containerd_is_configured && containerd_is_current && containerd_has_proxy; then
     drop_new_config
     return
   fi
   check_containerd_config
   keep_old_settings "$containerd_config"
+  apply_change containerd try_containerd_settings
+  rm -f "$found_config_marker"
+}
+
+try_containerd_settings() {
   place_containerd_config
   place_containerd_proxy
-  { restart_containerd && { ! has_joined || { import_images && runs_a_pod; }; }; } || refuse_containerd_settings
-  forget_kept_config
+  run systemctl restart containerd || refuse_containerd
+  ! has_joined || { verify_containerd && import_images && runs_a_pod; } || refuse_containerd
 }
 
 # Writes a drop-in for containerd.service, which removes empty files of the network plugins. A power loss can leave such
@@ -41,22 +52,18 @@ containerd_process() { systemctl show --property MainPID --value containerd; }
 # Checks that containerd runs, and that its program file has not been replaced since it started.
 containerd_is_current() { systemctl --quiet is-active containerd && [[ $(readlink "/proc/$(containerd_process)/exe") != *' (deleted)' ]]; }
 
-# Restores the previous settings if a step was interrupted before containerd ran with the new ones. If the new ones are
-# still configured, a later step applies them again.
-put_back_containerd_settings() {
-  [ -e "$kept_containerd_config" ] || return 0
-  say "restores the containerd settings from before an interrupted change"
-  put_back_kept_config
-  run systemctl reset-failed containerd || true
-  restart_containerd || die "containerd does not start" "look at 'journalctl -u containerd' on this host"
+save_containerd() { mirror_file "$own_containerd_config" "$kept_own_containerd_config" && mirror_file "$containerd_config" "$kept_containerd_config"; }
+
+restore_containerd() {
+  mirror_file "$kept_own_containerd_config" "$own_containerd_config" && keep_copy "$kept_containerd_config" "$containerd_config" \
+    && restart_failed_service containerd
 }
 
-restart_containerd() {
-  run systemctl restart containerd || return 1
-  within 60 runtime_answers || {
-    run runtime_answers
-    return 1
-  } # writes their output to the log
+verify_containerd() { within 60 runtime_answers || run runtime_answers; } # the last try writes its output to the log
+
+mend_containerd() {
+  say "restores the containerd settings from before an interrupted change"
+  roll_back containerd || die "containerd does not start" "look at 'journalctl -u containerd' on this host"
 }
 
 # Checks containerd itself, and the interface that kubelet uses.
@@ -72,12 +79,10 @@ runs_a_pod() {
   run crictl rmp --force "$pod" || true # kubelet removes unknown pods, and may have removed it already
 }
 
-refuse_containerd_settings() {
+refuse_containerd() {
   run journalctl --unit containerd --lines 4 --output cat || true
-  [ -e "$kept_containerd_config" ] || die "containerd did not start" "look at 'journalctl -u containerd' on this host; are the settings under 'containerd' right?"
-  put_back_kept_config
-  run systemctl reset-failed containerd || true
-  restart_containerd || die "containerd starts neither with the configured settings nor with the previous ones" "look at 'journalctl -u containerd' on this host"
+  is_changing containerd || die "containerd did not start" "look at 'journalctl -u containerd' on this host; are the settings under 'containerd' right?"
+  roll_back containerd || die "containerd starts neither with the configured settings nor with the previous ones" "look at 'journalctl -u containerd' on this host"
   die "containerd does not run with the configured settings; the previous ones are restored" \
     "correct the setting under 'containerd' that the lines above report, then run 'pulumi up' again"
 }

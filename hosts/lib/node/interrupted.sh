@@ -5,6 +5,7 @@
 
 [[ -v lib_interrupted ]] && return
 readonly lib_interrupted=1
+. "$STEP_LIB/core/rollback.sh"
 . "$STEP_LIB/node/containerd.sh"
 . "$STEP_LIB/node/endpoint.sh"
 . "$STEP_LIB/node/identity.sh"
@@ -21,15 +22,11 @@ esac
 mend_unfinished() {
   has_joined || return 0
   bring_back_api_server
-  put_back_containerd_settings
-  put_back_kubelet_settings
+  mend_change containerd
+  mend_change kubelet
   start_stopped_kubelet
   if [ "$ROLE" != etcd ]; then return_to_previous_endpoint; fi
-  case $ROLE in
-    master)
-      finish_certificates
-      put_back_unhealthy_manifests
-      ;;
-    etcd) put_back_unhealthy_pod ;;
-  esac
+  if [ "$ROLE" = master ]; then finish_certificates; fi
+  mend_change manifests
+  mend_change etcd_pod
 }

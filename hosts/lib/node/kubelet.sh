@@ -4,7 +4,7 @@
 [[ -v lib_kubelet ]] && return
 readonly lib_kubelet=1
 . "$STEP_LIB/certificates/external-ca.sh"
-. "$STEP_LIB/core/disk.sh"
+. "$STEP_LIB/core/rollback.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/node/endpoint.sh"
@@ -13,12 +13,11 @@ readonly lib_kubelet=1
 
 readonly kubelet_settings=/var/lib/kubelet/config.yaml
 readonly kubelet_certificate=/var/lib/kubelet/pki/kubelet-client-current.pem
-# Backup of the previous settings, until kubelet runs with the new ones.
-readonly kept_kubelet_settings=/var/lib/kubeadm-ha/before-change/kubelet.yaml
+backups["kubelet"]=$before_change/kubelet.yaml
 
 # Applies the cluster's kubelet settings and the patches for this host, as kubeadm merges them.
 follow_kubelet_settings() {
-  keep_kubelet_settings
+  begin_change kubelet
   write_kubelet_settings kubeadm
   take_up_kubelet_settings
 }
@@ -29,32 +28,31 @@ write_kubelet_settings() {
   rm -rf /etc/kubernetes/tmp/kubeadm-kubelet-config*
 }
 
-keep_kubelet_settings() { [ -e "$kept_kubelet_settings" ] || keep_copy "$kubelet_settings" "$kept_kubelet_settings"; }
+keep_kubelet_settings() { begin_change kubelet; }
 
 # Restarts kubelet if kubeadm has changed its settings.
 take_up_kubelet_settings() {
-  if ! cmp -s "$kubelet_settings" "$kept_kubelet_settings"; then
+  if ! cmp -s "$kubelet_settings" "${backups[kubelet]}"; then
     say "kubelet gets new settings"
-    run systemctl restart kubelet || true
-    within 90 steady 5 kubelet_healthy || refuse_kubelet_settings
+    try_kubelet_settings
     wait_until 120 "the Node is Ready" node_ready
   fi
-  sync "$kubelet_settings" # kubeadm always writes the file, but does not sync it
-  rm -f "$kept_kubelet_settings"
+  end_change kubelet
 }
 
-# Restores the previous settings if a step was interrupted before kubelet ran with the new ones. If the new ones are
-# still configured, a later step applies them again.
-put_back_kubelet_settings() {
-  [ -e "$kept_kubelet_settings" ] || return 0
-  mv -f "$kept_kubelet_settings" "$kubelet_settings"
-  run systemctl reset-failed kubelet || true
+try_kubelet_settings() {
   run systemctl restart kubelet || true
+  verify_kubelet || refuse_kubelet
 }
 
-refuse_kubelet_settings() {
+save_kubelet() { keep_copy "$kubelet_settings" "${backups[kubelet]}"; }
+restore_kubelet() { keep_copy "${backups[kubelet]}" "$kubelet_settings" && restart_failed_service kubelet; }
+verify_kubelet() { within 90 steady 5 kubelet_healthy; }
+mend_kubelet() { roll_back kubelet || true; } # the step may still repair it, for example with a new certificate
+
+refuse_kubelet() {
   run journalctl --unit kubelet --lines 4 --output cat || true
-  put_back_kubelet_settings
+  roll_back kubelet || die "kubelet runs neither with the configured settings nor with the previous ones" "look at 'journalctl -u kubelet' on this host"
   die "kubelet does not run with the configured settings; the previous ones are restored" \
     "correct the setting that the lines above report (in kubeadm.kubeletConfiguration, or in a patch for it), then run 'pulumi up' again"
 }

@@ -102,7 +102,7 @@ describe("control plane of a master", () => {
         host.write(`${manifests}/etcd.yaml`, etcd("3.6.8"));
         host.write(`${backup}/etcd.yaml`, etcd("3.5.24"));
         host.write(`${backup}/kube-apiserver.yaml`, "previous\n");
-        run("control-plane/backup-manifests", "etcdctl() { :; }; put_back_manifests");
+        run("control-plane/backup-manifests", "etcdctl() { :; }; roll_back manifests");
         assert.equal(host.read(`${manifests}/etcd.yaml`), etcd("3.6.8"));
         assert.equal(host.read(`${manifests}/kube-apiserver.yaml`), "previous\n");
     });

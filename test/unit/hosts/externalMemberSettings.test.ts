@@ -27,6 +27,7 @@ describe("interrupted change of an etcd member", () => {
             run() { echo "runs $*"; }
             within() { shift && "$@"; }
             steady() { shift && "$@"; }
+            write_out() { :; }
             render_pod() { :; }
             member_answers() { ${answers ? "true" : "! grep -q 3.6.8 $static_pod"}; }
             etcd_restarted() { false; }
