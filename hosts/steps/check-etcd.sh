@@ -4,7 +4,8 @@
 set -euo pipefail
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
-. "$STEP_LIB/etcd/etcd.sh"
+. "$STEP_LIB/etcd/condition.sh"
+. "$STEP_LIB/etcd/etcdctl.sh"
 . /etc/kubeadm-ha/host.conf
 
 readonly files=/run/kubeadm-ha/etcd
@@ -19,16 +20,19 @@ explain_unreachable() {
   case $status in
     60) die "etcd at $endpoint shows a certificate that the configured CA has not signed, or that is not valid for this address: $answer" "check the CA in the configuration and the names in the certificate" ;;
     35 | 55 | 56 | 58) die "etcd at $endpoint does not accept the client certificate: $answer" "use one that is signed by the CA that etcd trusts for clients" ;;
-    *) die "etcd at $endpoint cannot be reached from this host: $answer" \
-      "check that it is on, and check address, port and firewall; if it will not come back, set 'lost: true' on it under etcd.hosts, or remove it from etcd.endpoints" ;;
   esac
+  ! accepts_connections "$endpoint" || refuse_slow_member "etcd at $endpoint ($answer)"
+  die "etcd at $endpoint cannot be reached from this host: $answer" \
+    "check that it is on, and check address, port and firewall; if it will not come back, set 'lost: true' on it under etcd.hosts, or remove it from etcd.endpoints"
 }
 
 check() {
-  local endpoint=$1 answer status=0
+  local endpoint=$1 answer condition status=0
   answer=$(ask "$endpoint" /health) || status=$?
   if [ "$status" != 0 ]; then explain_unreachable "$endpoint" "$status" "$answer"; fi
-  [[ $answer == *'"health":"true"'* ]] || die "etcd at $endpoint is not healthy: $answer" "check whether its members have a leader"
+  condition=$(condition_of "$answer" "$endpoint")
+  refuse_alarm "$condition"
+  [ "$condition" = healthy ] || die "etcd at $endpoint is not healthy: $answer" "check whether its members have a leader"
   answer=$(read_a_key "$endpoint") || die "etcd at $endpoint does not let the client certificate's user read: $answer" \
     "give that user (the certificate's common name) a role that may read and write all keys"
 }

@@ -7,6 +7,7 @@ set -euo pipefail
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/wait.sh"
+. "$STEP_LIB/etcd/condition.sh"
 . "$STEP_LIB/load-balancer/nginx.sh"
 . /etc/kubeadm-ha/load-balancer.conf
 
@@ -45,7 +46,8 @@ worker_fine() {
 # After a recovery (docs/recovery.md), the load balancer may still forward to masters that are no longer in the cluster.
 gone_already() { [[ $(ask_node "$1") == *'"reason":"NotFound"'* ]]; }
 
-answers_ssh() { timeout 3 bash -c ": </dev/tcp/$1/$2" 2>>"$STEP_LOG"; }
+# host_runs ROLE SSH-SERVER API-SERVER: a firewall may keep this host from the SSH port.
+host_runs() { accepts_connections "$2" || { [ "$1" = master ] && accepts_connections "$3"; }; }
 
 # Retries for a while, because an API server may have just started. A master that never joined has nothing to leave.
 fine() {
@@ -61,34 +63,39 @@ fine() {
 refuse_dead() {
   local role name address port api_server dead
   dead=$(while read -r role name address port api_server; do
-    (answers_ssh "$address" "$port" || fine "$role" "$name" "$api_server" || echo "$name") &
+    (host_runs "$role" "$address:$port" "$api_server" || fine "$role" "$name" "$api_server" || echo "$name") &
   done < <(departing) && wait)
   [ -n "$dead" ] || return 0
   die "$(sort <<<"$dead" | paste -sd ' ') should leave the cluster, but does not answer, and a host that is down cannot leave by itself" \
     "switch it on and run 'pulumi up' again; if it will not come back, put its entry back into the configuration with 'lost: true', run 'pulumi up', then delete the entry"
 }
 
-refuse_loss_of_quorum() {
-  local role name api_server members=0 healthy=0 needed states=()
+# This host cannot ask etcd, so it sees no alarm. The step `leave` does, and checks the quorum again.
+refuse_too_few_masters() {
+  local role name address port api_server members=0 healthy=0 needed condition conditions='' dead=''
   [ "$ETCD" = stacked ] && departing | grep -q '^master ' || return 0
   # Before the cluster is initialized there is no etcd.
   has_cluster || return 0
-  while read -r role name _ _ api_server; do
+  while read -r role name address port api_server; do
     if [ "$role" != master ] || ! is_back_end "$api_server"; then
       continue
     fi
     if within 10 master_ready "$api_server"; then
-      members=$((members + 1)) healthy=$((healthy + 1))
-      states+=("$name is healthy")
-    elif ! gone_already "$name"; then
-      members=$((members + 1))
-      states+=("$name is not")
+      condition=healthy healthy=$((healthy + 1))
+    elif gone_already "$name"; then
+      continue
+    elif host_runs "$role" "$address:$port" "$api_server"; then
+      condition=slow
+    else
+      condition=dead dead+=" $name"
     fi
+    members=$((members + 1))
+    conditions+="; $name $(format_condition "$condition")"
   done <"$roster.new"
-  needed=$((members / 2 + 1))
+  needed=$(quorum_of "$members")
   [ "$healthy" -lt "$needed" ] || return 0
-  die "without $(departing | sed -n 's/^master \([^ ]*\).*/\1/p' | paste -sd ' ') etcd would lose its quorum: of the $members masters that stay, $healthy are healthy and $needed are needed ($(printf '%s, ' "${states[@]}" | sed 's/, $//'))" \
-    "put the entries back; repair the unhealthy masters, or set 'lost: true' on them while a quorum of all masters is healthy; then run 'pulumi up' again"
+  die "without $(departing | sed -n 's/^master \([^ ]*\).*/\1/p' | paste -sd ' ') etcd would lose its quorum: of the $members masters that stay, $healthy are healthy and $needed are needed (${conditions#; })" \
+    "put the entries back; repair the unhealthy masters${dead:+, or set 'lost: true' on$dead while a quorum of all masters is healthy}; then run 'pulumi up' again"
 }
 
 # A new load balancer of an existing cluster forwards to the master that initialized it. Adds the other masters, so that the
@@ -113,7 +120,7 @@ leaving=''
 if [ -e "$roster" ]; then
   leaving=$(departing | cut -d' ' -f2 | paste -sd ' ')
   refuse_dead
-  refuse_loss_of_quorum
+  refuse_too_few_masters
 fi
 forward_to_present_masters
 carry_cluster_id

@@ -5,6 +5,7 @@ set -euo pipefail
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/wait.sh"
+. "$STEP_LIB/etcd/condition.sh"
 . "$STEP_LIB/node/control-plane-containers.sh"
 . "$STEP_LIB/node/manifests.sh"
 . "$STEP_LIB/node/node.sh"
@@ -15,26 +16,26 @@ readonly manifest=$manifests/kube-apiserver.yaml pki=/etc/kubernetes/pki
 
 endpoints_in_use() { sed -n 's/^ *- --etcd-servers=//p' "$manifest" | tr ',' '\n'; }
 
-member_healthy() {
-  curl --silent --max-time 3 --cacert $pki/etcd/ca.crt --cert $pki/apiserver-etcd-client.crt --key $pki/apiserver-etcd-client.key "$1/health" 2>/dev/null \
-    | grep -q '"health":"true"'
+condition_at() {
+  condition_of "$(curl --silent --max-time 3 --cacert $pki/etcd/ca.crt --cert $pki/apiserver-etcd-client.crt --key $pki/apiserver-etcd-client.key "$1/health")" "$1"
 }
 
 refuse_unsafe_change() {
-  local endpoint states=() dead=() members=0 healthy=0
+  local endpoint condition conditions='' dead=() members=0 healthy=0
   while read -r endpoint; do
+    condition=$(condition_at "$endpoint")
+    refuse_alarm "$condition" # kubeadm-config could not be written
     members=$((members + 1))
-    if member_healthy "$endpoint"; then
-      healthy=$((healthy + 1))
-      states+=("$endpoint is healthy")
-    else
-      states+=("$endpoint is not")
-    fi
+    if [ "$condition" = healthy ]; then healthy=$((healthy + 1)); fi
+    conditions+="; $endpoint $(format_condition "$condition")"
   done <"$wanted"
-  [ "$healthy" -ge $((members / 2 + 1)) ] || die "etcd would lose its quorum: of the $members members that stay, $healthy are healthy ($(printf '%s, ' "${states[@]}" | sed 's/, $//'))" \
+  [ "$healthy" -ge "$(quorum_of "$members")" ] || die "etcd would lose its quorum: of the $members members that stay, $healthy are healthy (${conditions#; })" \
     "put the entries back under etcd.hosts and repair the unhealthy members, then run 'pulumi up' again"
   for endpoint in $(endpoints_in_use | grep -vxFf "$wanted" | grep -vxFf "$lost"); do
-    member_healthy "$endpoint" || dead+=("$endpoint")
+    case $(condition_at "$endpoint") in
+      slow) refuse_slow_member "the member at $endpoint, which should leave etcd," ;;
+      dead) dead+=("$endpoint") ;;
+    esac
   done
   [ "${#dead[@]}" = 0 ] || die "the member at ${dead[*]} should leave etcd, but does not answer, and a host that is down cannot leave by itself" \
     "switch it on and run 'pulumi up' again; if it will not come back, put its entry back under etcd.hosts with 'lost: true', run 'pulumi up', then delete the entry"

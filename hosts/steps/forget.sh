@@ -15,9 +15,10 @@ readonly whom=/run/kubeadm-ha/forget.conf
 refuse_living() {
   local ready
   ready=$(kube --request-timeout=30s get node "$LOST_NODE" --ignore-not-found --output "jsonpath={.status.conditions[?(@.type=='Ready')].status}")
-  [ "$ready" != True ] \
-    || die "$LOST_NODE is declared lost, but its node is Ready" \
-      "if the host has just gone down, wait a minute and run 'pulumi up' again; if it runs, remove its whole entry instead: then it leaves by itself"
+  [ "$ready" = True ] || return 0
+  if etcd_runs; then refuse_present_alarm; fi # without writes, the Node of a dead host stays Ready
+  die "$LOST_NODE is declared lost, but its node is Ready" \
+    "if the host has just gone down, wait a minute and run 'pulumi up' again; if it runs, remove its whole entry instead: then it leaves by itself"
 }
 
 trap 'rm -f "$whom" && remove_identity' EXIT

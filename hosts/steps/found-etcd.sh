@@ -29,7 +29,7 @@ if ! attempt_finished; then
   run_member new "$NODE_NAME=https://$ETCD_ADDRESS:2380"
   mark_attempt finished
 fi
-wait_until 60 "etcd is healthy" member_answers
+wait_for_member 60 "etcd is healthy"
 restrict_files
 mark_joined
 say "etcd is initialized"

@@ -16,14 +16,15 @@ own_version() { kubeadm config images list --config /etc/kubeadm-ha/etcd.yaml 2>
 
 add_member() { added=$(etcdctl member add "$NODE_NAME" --learner --peer-urls="https://$ETCD_ADDRESS:2380"); }
 
-votes() { [[ $(own_member) == *' false' ]]; }
-
-promote() { votes || run etcdctl member promote "$(own_member | cut -d' ' -f1)"; }
+promote() {
+  local id
+  id=$(own_member_id) && { is_voter "$id" || run etcdctl member promote "$id"; }
+}
 
 receive_file
 refuse_other_cluster
 if is_member; then
-  wait_until 120 "etcd is healthy" member_answers
+  wait_for_member 120 "etcd is healthy"
   say "is a member of etcd already"
   exit 0
 fi
@@ -33,7 +34,7 @@ ask_peers
 if ! attempt_finished; then
   if attempt_cut_off; then clear_member; fi
   claim_etcd_data
-  remove_own_orphan
+  remove_own_member # a learner that an interrupted join has left would block every new member
   refuse_dead_member
   refuse_older_members "$(own_version)"
   mark_attempt begun
@@ -45,7 +46,7 @@ if ! attempt_finished; then
 fi
 wait_until 300 "the learner has caught up and votes" promote
 etcd_endpoints=https://127.0.0.1:2379
-wait_until 60 "etcd is healthy" member_answers
+wait_for_member 60 "etcd is healthy"
 restrict_files
 mark_joined
 rm -f "$peers_file"

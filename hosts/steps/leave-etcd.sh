@@ -12,14 +12,12 @@ elif is_member; then
   refuse_loss_of_quorum
   move_leadership_away || die "etcd's leadership could not be handed over"
   say "leaves etcd"
-  id=$(own_member | cut -d' ' -f1)
   ask_others
-  remove_member "$id"
+  remove_own_member
 elif [ -e "$attempt_marker" ] && [ -s "$peers_file" ]; then
   # Its join has failed. It may have become a member.
   ask_peers
-  refuse_loss_of_quorum
-  remove_own_orphan
+  remove_own_member
 else
   say "is not a member of etcd; there is nothing to leave"
   exit 0

@@ -51,7 +51,7 @@ fi
 receive_files
 if is_member; then
   cmp -s "$etcd_ca" "$started_with" || restart_member
-  if [ ! -e "$expired_marker" ]; then wait_until 60 "etcd answers with its new certificates" member_answers; fi
+  if [ ! -e "$expired_marker" ]; then wait_for_member 60 "etcd answers with its new certificates"; fi
   follow_member_packages
   configure_containerd
   follow_member_kubelet_settings

@@ -24,7 +24,7 @@ tell_member() {
   elif ! within 5 raft_metrics && ! { start_member && within 60 raft_metrics; }; then
     echo etcd=silent
   elif within 15 has_leader; then # members that have just started need a while to find one another
-    printf 'etcd=healthy\nmembers=%s\nindex=%s\n' "$(etcdctl member list | wc -l)" "$(raft_index)"
+    printf 'etcd=healthy\nmembers=%s\nindex=%s\n' "$(count_members)" "$(raft_index)"
   else
     printf 'etcd=no-quorum\nindex=%s\n' "$(raft_index)"
   fi

@@ -85,7 +85,11 @@ const refusals: Refusal[] = [
         told: { nodes: "m1 master True cri-o://1.36.0\n" },
     },
     { title: "etcd that does not answer", by: "refuse_unhealthy_etcd", told: { health: "" } },
-    { title: "a dead member of etcd", by: "refuse_unhealthy_etcd", told: { dead: "m2" } },
+    {
+        title: "a dead member of etcd",
+        by: "refuse_unhealthy_etcd",
+        told: { health: "https://192.0.2.12:2379 is unhealthy" },
+    },
     { title: "no ClusterConfiguration", by: "refuse_old_configuration", told: { clusterConfiguration: "" } },
     {
         title: "an old ClusterConfiguration",

@@ -44,7 +44,7 @@ describeChange("join-etcd: a second member", {
 describeChange("leave-etcd: the member that leads", {
     given: threeMembers,
     steps: onExternal("e1", "leave-etcd"),
-    always: [/\|try_to_remove_member\|etcdctl member list/],
+    always: [/\|list_members\|etcdctl member list/],
     check(cluster) {
         assertConsistsOf(cluster, ["e2", "e3"], []);
         assert.ok(!cluster.host("e1").has("etc/kubernetes/manifests/etcd.yaml"));

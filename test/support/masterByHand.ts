@@ -28,7 +28,6 @@ const etcd = `spec:
 export interface ToldByCluster {
     nodes?: string;
     health?: string;
-    dead?: string;
     version?: string;
     /** Node name in kubelet's certificate. */
     kubelet?: string;
@@ -146,8 +145,13 @@ export class MasterByHand {
             log_line() { :; }
             run() { "$@" >/dev/null; }
             nodes() { cat "${answers.nodes}"; }
-            member_health() { echo "${told.health ?? "https://192.0.2.11:2379 is healthy"}"; }
-            dead_members() { echo "${told.dead ?? ""}"; }
+            etcdctl() {
+                case $1 in
+                    member) echo "a, started, m2, https://192.0.2.12:2380, https://192.0.2.12:2379, false" ;;
+                    endpoint) echo "${told.health ?? "https://192.0.2.12:2379 is healthy"}" ;;
+                esac
+            }
+            timeout() { false; } # no port is open
             kubelet_name() { echo "${told.kubelet ?? "m1"}"; }
             kubelet() { echo "Kubernetes v1.37.2"; }
             crictl() { :; }

@@ -137,10 +137,8 @@ judge_nodes() {
 }
 
 refuse_unhealthy_etcd() {
-  local dead
-  [[ $(member_health) == *healthy* ]] || die "etcd does not answer" "look at its container on this host: crictl ps --name etcd"
-  dead=$(dead_members)
-  [ -z "$dead" ] || die "the etcd member of $dead does not answer" "start it, or remove it from etcd, first"
+  probe_members || die "etcd does not answer" "look at its container on this host: crictl ps --name etcd"
+  await_healthy_members 0 || die "the etcd member of $(voter_names dead) does not answer" "start it, or remove it from etcd, first"
 }
 
 # Prints the cluster's ClusterConfiguration, in the current version of kubeadm's API.

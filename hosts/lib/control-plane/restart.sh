@@ -25,14 +25,10 @@ refuse_while_others_are_ill() {
 # This host's own member may be the one that needs repair. Another member is asked in that case.
 refuse_while_other_members_are_dead() {
   find_etcd
-  within 60 no_other_member_is_dead || die "the etcd member of $(dead_members_in_words) does not answer, and this master's would be down as well" \
-    "start it, then run 'pulumi up' again"
+  refuse_unsafe_restart "$NODE_NAME"
 }
 
-no_other_member_is_dead() {
-  local dead
-  dead=$(dead_members) && [ "${dead:-$NODE_NAME}" = "$NODE_NAME" ]
-}
+no_other_member_is_dead() { members_serve "$NODE_NAME"; }
 
 # Prints a line for each other master: "NAME True|False|Unknown".
 other_masters() {

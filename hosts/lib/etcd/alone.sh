@@ -38,9 +38,9 @@ continue_alone() {
 
 await_api_server() { await 180 "the API server of this host answers /readyz" api_server_ready; }
 
-etcd_answers() { etcd_runs && etcdctl member list; }
+etcd_answers() { etcd_runs && list_members; }
 
-only_member() { [ "$(etcdctl member list | wc -l)" = 1 ]; }
+only_member() { [ "$(count_members)" = 1 ]; }
 
 # delete_nodes NAMES
 delete_nodes() {

@@ -23,9 +23,18 @@ member_address() { sed -n 's#^ *- --initial-advertise-peer-urls=https://\(.*\):2
 
 member_answers() { etcdctl endpoint health >/dev/null 2>&1; }
 
+# wait_for_member SECONDS CONDITION
+wait_for_member() {
+  ! within "$1" member_answers || return 0
+  refuse_present_alarm
+  die "timed out after $1 s while waiting until $2"
+}
+
+# A member with an alarm answers, too.
 answers_health() {
   local pki=/etc/kubernetes/pki/etcd
-  curl --silent --max-time 3 --output /dev/null --fail --cacert $pki/ca.crt --cert $pki/healthcheck-client.crt --key $pki/healthcheck-client.key "$1/health"
+  curl --silent --max-time 3 --output /dev/null --fail --cacert $pki/ca.crt --cert $pki/healthcheck-client.crt --key $pki/healthcheck-client.key \
+    "$1/health?exclude=NOSPACE&exclude=CORRUPT"
 }
 
 # Makes etcdctl ask the members that answer, because this host is not a member yet.
@@ -37,15 +46,6 @@ ask_peers() {
   [ "${#answering[@]}" != 0 ] || die "no member of etcd answers (asked: $(paste -sd ' ' "$peers_file"))" \
     "start the members that are down, then run 'pulumi up' again; to replace all members, keep one of them under etcd.hosts until the new ones have joined"
   etcd_endpoints=$(IFS=, && echo "${answering[*]}")
-}
-
-# A learner that an interrupted join has left would block every new member.
-remove_own_orphan() {
-  local id
-  id=$(own_member | cut -d' ' -f1)
-  [ -n "$id" ] || return 0
-  say "removes the member that an earlier attempt left"
-  remove_member "$id"
 }
 
 # Checks whether the other members have removed this one. etcd then stops for good, and says so in its log.
@@ -96,8 +96,7 @@ restart_member() {
 
 refuse_while_another_member_is_dead() {
   forget_lost_members
-  within 60 no_member_is_dead || die "the etcd member of $(dead_members_in_words) does not answer, and this one would be down as well" \
-    "start it, then run 'pulumi up' again"
+  refuse_unsafe_restart
 }
 
 # The step forget-etcd does the same, but only after all members have their changes.
@@ -110,12 +109,11 @@ forget_lost_members() {
 
 etcd_restarted() { etcd_runs && [ "$(etcd_container)" != "$1" ] && member_answers; }
 
-# Prints "ID IS-LEARNER" of this host's member.
-own_member() { etcdctl member list | awk -F', ' -v url="https://$ETCD_ADDRESS:2380" '$4 == url { print $1, $6 }'; }
-
 # Makes etcdctl ask the other members from now on.
 ask_others() {
-  etcd_endpoints=$(etcdctl member list | awk -F', ' -v url="https://$ETCD_ADDRESS:2380" '$4 != url && $6 == "false" { print $5 }' | paste -sd ,)
+  local id
+  id=$(own_member_id) || exit 1
+  etcd_endpoints=$(list_members | grep -v "^$id " | awk '$3 == "voter" && $5 != "-" { print $5 }' | paste -sd ,)
 }
 
 # Removes the member of an interrupted attempt. The data of a removed member can never be used again.

@@ -11,29 +11,21 @@ readonly lib_leadership=1
 . "$STEP_LIB/etcd/etcd.sh"
 
 move_leadership_away() {
-  local status own leader members other moved=0
+  local status own leader other moved=0
   status=$(etcdctl endpoint status --write-out fields)
   own=$(sed -n 's/^"MemberID" : //p' <<<"$status")
   leader=$(sed -n 's/^"Leader" : //p' <<<"$status")
   [ "$own" = "$leader" ] || return 0
   own=$(printf %x "$own")
-  members=$(etcdctl member list)
-  other=$(healthy_member_but "$own" "$members")
+  probe_members || return 0
+  # The first by name. In a rolling update, it was updated already, and need not hand over the leadership again.
+  other=$(voters 'healthy|alarm' "$own" | sed -n '1s/ .*//p')
   [ -n "$other" ] || return 0
   say "hands over etcd's leadership to member $other"
-  hold_back "$(awk -F', ' -v own="$own" -v other="$other" '$1 != own && $1 != other' <<<"$members")"
+  hold_back "$(grep -v -e "^$own " -e "^$other " <<<"$probed_members")"
   run transfer_leadership "$other" || run etcdctl move-leader "$other" || moved=1
   hear_all
   return "$moved"
-}
-
-# healthy_member_but ID MEMBERS: prints the ID of a healthy member other than ID, the first by name. In a rolling
-# update, that member was updated already, and need not hand over the leadership again.
-healthy_member_but() {
-  local healthy
-  healthy=$(member_health | sed -n 's/ is healthy//p')
-  sort --field-separator=, --key=3,3 <<<"$2" \
-    | awk -F', ' -v own="$1" -v healthy="$healthy" '!found && $1 != own && $6 == "false" && index(healthy, $5) { print $1; found = 1 }'
 }
 
 # Faster than etcdctl in its container, because the other members wait.
@@ -49,7 +41,7 @@ transfer_leadership() {
 hold_back() {
   local held
   command -v nft >/dev/null || return 0
-  held=$(awk -F', ' 'NF { split($4, peer, "[/:]+"); print peer[2] " timeout 2s" }' <<<"$1" | paste -sd,)
+  held=$(awk 'NF { split($4, peer, "[/:]+"); print peer[2] " timeout 2s" }' <<<"$1" | paste -sd,)
   [ -n "$held" ] || return 0
   run nft --file - <<RULES || return 0
 add table inet kubeadm_ha_etcd

@@ -19,7 +19,7 @@ const world = (healthy = "true") => `
     within() { shift; "$@"; }
     steady() { shift; "$@"; }
     find_etcd() { :; }
-    dead_members() { :; }
+    probe_members() { probed_members="a m3 voter - - healthy"; }
     etcd_runs() { true; }
     kube() { printf 'm1 True\\nm2 True\\n'; }
     stop_containers_of() { echo "stops $2"; }
@@ -63,9 +63,17 @@ describe("control plane of a master", () => {
 
         it("is refused while another etcd member is down, but not because of this master's own member", () => {
             const restart = "restart_control_plane echo changes it";
-            const refused = run("control-plane/restart", `dead_members() { echo m2; }; ${restart}`);
+            const refused = run(
+                "control-plane/restart",
+                `probe_members() { probed_members="a m2 voter - - dead"; }; ${restart}`,
+            );
             assert.match(refused[0], /^dies: the etcd member of m2 does not answer/);
-            assert.ok(run("control-plane/restart", `dead_members() { echo m1; }; ${restart}`).includes("changes it"));
+            assert.ok(
+                run(
+                    "control-plane/restart",
+                    `probe_members() { probed_members="a m1 voter - - dead"; }; ${restart}`,
+                ).includes("changes it"),
+            );
         });
     });
 

@@ -62,16 +62,17 @@ describe("load balancer before masters have joined", () => {
             join(root, "var/lib/kubeadm-ha/roster"),
             "master m1 m1 22 m1:6443\nmaster m3 localhost 0 m3:6443\n",
         );
-        const quorum = () => {
+        const quorum = (portsAreOpen = false) => {
             writeFileSync(join(root, "var/lib/kubeadm-ha/roster.new"), "master m1 m1 22 m1:6443\n");
             const functions = host.read("scripts/steps/departures.sh").replace(/\ntrap [\s\S]*/, "");
             return run(
-                `${functions}\nwithin() { "\${@:2}"; }\ngone_already() { false; }\nrefuse_loss_of_quorum\necho goes`,
+                `${functions}\nwithin() { "\${@:2}"; }\ngone_already() { false; }\ntimeout() { ${portsAreOpen}; }\nrefuse_too_few_masters\necho goes`,
             );
         };
         assert.equal(quorum(), "goes");
         writeFileSync(join(root, "var/lib/kubeadm-ha/serves-joined-masters"), "");
-        assert.match(quorum(), /^dies: without m3 etcd would lose its quorum/);
+        assert.match(quorum(), /^dies: without m3 etcd would lose its quorum.*m1 does not answer.*'lost: true' on m1 /);
+        assert.match(quorum(true), /m1 runs, but is slow or not ready.*repair the unhealthy masters; then run/);
     });
 
     function nginxFile(names: string[]): string {
@@ -103,7 +104,7 @@ describe("load balancer before masters have joined", () => {
         writeFileSync(join(root, "ready"), ready.map((line) => `${line}\n`).join(""));
         // Inserts the simulated functions after the last library that the step loads.
         const [sources, rest] = script.split(/(?<=\. "\$STEP_LIB\/[^\n]*\n)(?!\. "\$STEP_LIB)/);
-        const stubs = 'say() { echo "$*"; }\ndie() { echo "dies: $1"; exit 1; }\n';
+        const stubs = 'say() { echo "$*"; }\ndie() { echo "dies: $1: $2"; exit 1; }\n';
         const env = { PATH: `${join(root, "bin")}:${process.env.PATH}`, READY: join(root, "ready") };
         const { stdout, stderr } = host.run([], `${sources}${stubs}${rest}`, { env, input });
         assert.equal(stderr, "");

@@ -6,7 +6,7 @@ const members = `8e9e05c52164694d, started, m1, https://192.0.2.11:2380, https:/
 91bc3c398fb3c146, unstarted, , https://192.0.2.12:2380, , true`;
 
 /**
- * Output of a script that uses lib/etcd/etcd.sh on a host with these addresses. etcdctl is simulated. It removes
+ * Output of a script that uses lib/etcd/members.sh on a host with these addresses. etcdctl is simulated. It removes
  * members if `obeys` is set. Without `answers`, every call fails.
  */
 function bash(script: string, addresses: string, { obeys = true, answers = true, advertises = "" } = {}) {
@@ -18,17 +18,19 @@ function bash(script: string, addresses: string, { obeys = true, answers = true,
             host.write("etc/kubernetes/manifests/etcd.yaml", manifest);
         }
         const { status, stdout, stderr } = host.run(
-            ["etcd/etcd"],
+            ["etcd/members"],
             `
             NODE_NAME=m1 state=$PWD/members
+            reported="https://192.0.2.11:2379 is healthy: successfully committed"
             within() { shift && "$@"; }
+            timeout() { false; } # no port is open
             hostname() { echo "${addresses} "; }
             etcdctl() {
                 ${answers ? "" : "return 1"}
                 case "$*" in
                     "member list") echo "$(cat "$state")" ;;
                     "member remove "*) ${obeys ? 'sed -i "/^$3,/d" "$state"' : "return 1"} ;;
-                    "endpoint health --cluster") echo "https://192.0.2.11:2379 is healthy: successfully committed" ;;
+                    "endpoint health --cluster") echo "$reported" ;;
                 esac
             }
             run() { echo "runs $*" && "$@"; }
@@ -45,19 +47,19 @@ function bash(script: string, addresses: string, { obeys = true, answers = true,
 
 describe("etcd member of this host", () => {
     it("is found by its address, even if it has never started", () => {
-        assert.deepEqual(bash("own_member_listed", "192.0.2.12 10.244.0.1").lines, ["91bc3c398fb3c146 "]);
-        assert.deepEqual(bash("own_member_listed", "192.0.2.11").lines, ["8e9e05c52164694d https://192.0.2.11:2379"]);
-        assert.deepEqual(bash("own_member_listed", "192.0.2.1").lines, []);
+        assert.deepEqual(bash("own_member_id", "192.0.2.12 10.244.0.1").lines, ["91bc3c398fb3c146"]);
+        assert.deepEqual(bash("own_member_id", "192.0.2.11").lines, ["8e9e05c52164694d"]);
+        assert.deepEqual(bash("own_member_id", "192.0.2.1").lines, []);
     });
 
     it("is found by its static pod if its address is on no network interface", () => {
         const advertises = "https://192.0.2.11:2380";
-        const listed = bash("own_member_listed", "203.0.113.5", { advertises });
-        assert.deepEqual(listed.lines, ["8e9e05c52164694d https://192.0.2.11:2379"]);
+        const listed = bash("own_member_id", "203.0.113.5", { advertises });
+        assert.deepEqual(listed.lines, ["8e9e05c52164694d"]);
     });
 
     it("is not chosen if two members match", () => {
-        const { status, lines } = bash("own_member_listed", "192.0.2.11 192.0.2.12");
+        const { status, lines } = bash("own_member_id", "192.0.2.11 192.0.2.12");
         assert.equal(status, 1);
         assert.match(lines[0], /^dies: more than one etcd member is at this host's addresses or has its name/);
     });
@@ -87,12 +89,12 @@ d, unstarted, , https://192.0.2.14:2380, , true`;
         const health = healthy.map((address) => `https://${address}:2379 is healthy`).join("\n");
         const script = `
             echo '${three}' >"$state"
-            member_health() { echo '${health}'; }
-            others_are_a_quorum`;
+            reported='${health}'
+            remove_own_member`;
         return bash(script, own).status;
     }
 
-    it("counts only the other voting members", () => {
+    it("is checked by the removal itself, and counts only the other voting members", () => {
         assert.equal(quorum("192.0.2.11", "192.0.2.11", "192.0.2.12", "192.0.2.13"), 0);
         assert.equal(quorum("192.0.2.11", "192.0.2.12", "192.0.2.13"), 0);
         assert.equal(quorum("192.0.2.11", "192.0.2.11", "192.0.2.12"), 1);

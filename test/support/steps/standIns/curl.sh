@@ -16,7 +16,7 @@ case $url in
   *:10248/healthz) respond kubelet_runs true ;;
   *:10257/healthz) component=kube-controller-manager respond pod_runs true ;;
   *:10259/healthz) component=kube-scheduler respond pod_runs true ;;
-  *:2379/health) respond member_runs member_serves ;;
+  *:2379/health | *:2379/health'?exclude='*) respond member_runs member_serves ;;
   *:2381/metrics)
     member_runs "$HOST" || reply curl-refused
     if has_quorum; then reply metrics; else reply metrics-without-leader; fi

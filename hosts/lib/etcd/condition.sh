@@ -1,0 +1,62 @@
+# shellcheck shell=bash
+# The condition of an etcd member, and what follows from it. Needs no etcdctl, so every host can use it.
+#   healthy
+#   alarm:NAME  serves reads and votes, but etcd has raised this alarm
+#   slow        accepts connections, but gives no healthy answer in time
+#   dead        accepts no connection; only such a member may be declared lost
+
+[[ -v lib_condition ]] && return
+readonly lib_condition=1
+. "$STEP_LIB/core/say.sh"
+
+# quorum_of NUMBER-OF-VOTERS
+quorum_of() { echo $(($1 / 2 + 1)); }
+
+# condition_of ANSWER URL: ANSWER is what `etcdctl endpoint health` or /health says about the member, and may be empty.
+# Both call a member with an alarm unhealthy, and etcdctl has the same words for a slow member as for a dead one.
+condition_of() {
+  local alarm_pattern='(Active Alarm\(s\):|"ALARM) ([A-Z]+)'
+  if [[ $1 == *' is healthy'* || $1 == *'"health":"true"'* ]]; then
+    echo healthy
+  elif [[ $1 =~ $alarm_pattern ]]; then
+    echo "alarm:${BASH_REMATCH[2]}"
+  elif accepts_connections "$2"; then
+    echo slow
+  else
+    echo dead
+  fi
+}
+
+# accepts_connections [SCHEME://]HOST:PORT: the kernel accepts them even for a program that gets no CPU time.
+accepts_connections() { timeout 3 bash -c ": </dev/tcp/$(host_of_url "$1")/${1##*:}" 2>/dev/null; }
+
+host_of_url() {
+  local authority=${1#*://}
+  authority=${authority%:*}
+  echo "${authority//[][]/}"
+}
+
+# format_condition CONDITION: completes "NAME …".
+format_condition() {
+  case $1 in
+    healthy) echo "is healthy" ;;
+    alarm:*) echo "has the alarm ${1#*:}" ;;
+    slow) echo "runs, but is slow or not ready" ;;
+    dead) echo "does not answer" ;;
+  esac
+}
+
+# refuse_alarm TEXT: ends the step if a condition in the text is an alarm. An alarm applies to all members.
+# Source: https://etcd.io/docs/latest/op-guide/maintenance/#space-quota
+refuse_alarm() {
+  [[ $1 =~ alarm:([A-Z]+) ]] || return 0
+  [ "${BASH_REMATCH[1]}" != NOSPACE ] || die "etcd runs, but has raised the alarm NOSPACE: its database has reached its quota, so it accepts no writes" \
+    "compact and defragment etcd, then run 'etcdctl alarm disarm' (see docs/operations/README.md, etcd is full); then run 'pulumi up' again, with a higher quota-backend-bytes if you need one"
+  die "etcd runs, but has raised the alarm ${BASH_REMATCH[1]}" \
+    "find the member with 'etcdctl alarm list', and see https://etcd.io/docs/latest/op-guide/data_corruption/; then run 'pulumi up' again"
+}
+
+# refuse_slow_member SUBJECT
+refuse_slow_member() {
+  die "$1 $(format_condition slow)" "look at the load, disk and network of that host, and at etcd's log there; then run 'pulumi up' again"
+}
