@@ -1,24 +1,33 @@
 import { execFileSync } from "node:child_process";
 import * as pulumi from "@pulumi/pulumi";
-import { getMonitor } from "@pulumi/pulumi/runtime/settings";
+import * as settings from "@pulumi/pulumi/runtime/settings";
 import { KubeadmCluster, type KubeadmClusterArgs } from "../../../components/cluster/cluster";
 import { deliver } from "../../../components/hostFiles/delivery";
 import { testCa } from "../pki/testCa";
 
 /** Registered resource as the engine receives it. Secrets are wrapped and marked. */
-export interface Registered {
+export interface Registered extends Options {
     type: string;
     name: string;
     // biome-ignore lint/suspicious/noExplicitAny: inputs are of any shape
     inputs: any;
-    /** Resource option ignoreChanges. */
+}
+
+/** Resource options. */
+interface Options {
     ignoreChanges: string[];
+    /** URNs, sorted. */
+    dependencies: string[];
+    protect: boolean;
 }
 
 const privateKey = "-----BEGIN OPENSSH PRIVATE KEY-----";
 
 /** Names of the certificates that the components parse, so a placeholder does not do. */
 const parsedCertificate = /-(ca|etcd-(peer|server|healthcheck-client))$/;
+
+/** Waits for all pending requests to the engine. The SDK does not declare it. */
+const { waitForRPCs } = settings as unknown as { waitForRPCs(): Promise<void> };
 
 let latest: Registered[] = [];
 
@@ -33,7 +42,7 @@ export async function register(...clusters: [string, KubeadmClusterArgs][]): Pro
     await pulumi.runtime.setMocks({
         call: () => ({}),
         newResource: ({ type, name, inputs }) => {
-            latest.push({ type, name, inputs, ignoreChanges: ignored.get(`${type} ${name}`) ?? [] });
+            latest.push({ type, name, inputs, ...(options.get(`${type} ${name}`) as Options) });
             const pem = {
                 privateKeyPem: name.endsWith("kubernetes-ca-key") ? testCa.privateKey : `${name} PRIVATE KEY`,
                 certPem: parsedCertificate.test(name) ? testCa.certificate : `${name} CERTIFICATE`,
@@ -42,14 +51,15 @@ export async function register(...clusters: [string, KubeadmClusterArgs][]): Pro
             const signed = type === "command:local:Command" ? { stdout: `${name} CERTIFICATE` } : {};
             const read = name.endsWith("-pki-source-read") ? { stdout: sealedPki(name.replace("read", "seal")) } : {};
             const clock = name.endsWith("-renewal") ? { validityEndTime: "2035-01-01T00:00:00Z" } : {};
-            const kept = { output: inputs.input, result: `${name} RESULT` };
+            const base64 = Buffer.alloc(32, name).toString("base64");
+            const kept = { output: inputs.input, result: `${name} RESULT`, base64 };
             return {
                 id: name,
                 state: { ...inputs, ...pem, certRequestPem: `${name} REQUEST`, ...signed, ...read, ...clock, ...kept },
             };
         },
     });
-    const ignored = rememberIgnoreChanges();
+    const options = rememberOptions();
     const kubeconfigs = clusters.map(
         ([name, args]) => new KubeadmCluster(name, { sshPrivateKey: privateKey, ...args }).kubeconfig,
     );
@@ -57,7 +67,8 @@ export async function register(...clusters: [string, KubeadmClusterArgs][]): Pro
     // Registrations that depend on outputs of others arrive in later turns of the event loop.
     for (let count = -1; count !== latest.length; ) {
         count = latest.length;
-        await new Promise((resolve) => setTimeout(resolve, 100));
+        await waitForRPCs();
+        await new Promise((resolve) => setImmediate(resolve));
     }
     return latest;
 }
@@ -75,20 +86,28 @@ function sealedPki(password: string): string {
     return execFileSync("openssl", [...args, "-pass", `pass:${password} RESULT`], { input, encoding: "utf8" });
 }
 
-/** Records the option in the SDK's internal engine client, because mocks do not receive it. */
-function rememberIgnoreChanges(): Map<string, string[]> {
-    const ignored = new Map<string, string[]>();
-    const monitor = getMonitor() as unknown as { registerResource(request: RegisterRequest, ...rest: unknown[]): void };
+/** Records the options in the SDK's internal engine client, because mocks do not receive them. */
+function rememberOptions(): Map<string, Options> {
+    const options = new Map<string, Options>();
+    const monitor = settings.getMonitor() as unknown as {
+        registerResource(request: RegisterRequest, ...rest: unknown[]): void;
+    };
     const register = monitor.registerResource.bind(monitor);
     monitor.registerResource = (request, ...rest) => {
-        ignored.set(`${request.getType()} ${request.getName()}`, request.getIgnorechangesList());
+        options.set(`${request.getType()} ${request.getName()}`, {
+            ignoreChanges: request.getIgnorechangesList(),
+            dependencies: [...request.getDependenciesList()].sort(),
+            protect: request.getProtect(),
+        });
         register(request, ...rest);
     };
-    return ignored;
+    return options;
 }
 
 interface RegisterRequest {
     getType(): string;
     getName(): string;
     getIgnorechangesList(): string[];
+    getDependenciesList(): string[];
+    getProtect(): boolean;
 }
