@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { changeMarkOf, changeMarks } from "./changeMarks";
 import { clusterConfig } from "./cluster";
 
 /** Part of JSON Schema that the table needs. */
@@ -19,7 +20,7 @@ interface JsonSchema {
 export function configTable(): string {
     const schema = z.toJSONSchema(clusterConfig, { io: "input" }) as JsonSchema;
     const rows = rowsOf(schema, "");
-    return ["| setting | default | description |", "|---|---|---|", ...rows].join("\n");
+    return ["| setting | default | change | description |", "|---|---|---|---|", ...rows].join("\n");
 }
 
 function rowsOf(schema: JsonSchema, path: string): string[] {
@@ -50,7 +51,18 @@ function row(place: string, schema: JsonSchema, required: boolean): string {
     const standard =
         schema.default === undefined || isEmpty(schema.default) ? "" : `\`${JSON.stringify(schema.default)}\``;
     const choice = schema.const === undefined ? "" : ` = \`${String(schema.const)}\``;
-    return `| \`${place}\`${choice} | ${required && !choice ? "required" : standard} | ${schema.description} |`;
+    return `| \`${place}\`${choice} | ${required && !choice ? "required" : standard} | ${marksOf(place)} | ${schema.description} |`;
+}
+
+/** The fields of kubeadm's ClusterConfiguration have no rows, so its own row names those that are not rolled out. */
+function marksOf(place: string): string {
+    if (place !== "kubeadm.clusterConfiguration") {
+        return changeMarkOf(place) ?? "";
+    }
+    const exceptions = [...changeMarks]
+        .filter(([path, mark]) => path.startsWith(`${place}.`) && mark !== "rolled out")
+        .map(([path, mark]) => `\`${path.slice(place.length + 1)}\`: ${mark}`);
+    return ["rolled out", ...exceptions].join("; ");
 }
 
 function isEmpty(value: unknown): boolean {
