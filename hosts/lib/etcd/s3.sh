@@ -35,7 +35,7 @@ s3() {
   : >"$output"
   : >"$s3_headers"
   # Only with --output does a retry discard what the failed attempt has written.
-  http_status=$(with_proxy curl --silent --show-error --path-as-is --connect-timeout 10 --retry 3 --retry-all-errors \
+  http_status=$(with_proxy curl --silent --show-error --connect-timeout 10 --retry 3 --retry-all-errors \
     --request "$2" "${body[@]}" --output "$output" --dump-header "$s3_headers" --write-out '%{http_code}' \
     --header "x-amz-content-sha256: $(sha256sum <"$sent" | cut -d' ' -f1)" \
     --config <(printf 'user = "%s:%s"\naws-sigv4 = "aws:amz:%s:s3"\n' "$S3_ACCESS_KEY" "$S3_SECRET_KEY" "$S3_REGION") \
