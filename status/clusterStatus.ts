@@ -62,6 +62,8 @@ export interface NodeStatus extends Pick<NodeAnswer, "version" | "cordoned" | "c
 
 export interface EtcdStatus {
     answers: boolean;
+    /** Set if the member reports its metrics, but does not finish its health check in time. */
+    slow?: true;
     /** Whether the member has a quorum. */
     hasLeader: boolean;
     isLeader: boolean;
@@ -153,10 +155,11 @@ function nodeStatusOf(node: NodeAnswer, wanted: WantedNode): NodeStatus {
 
 /** Source: https://etcd.io/docs/v3.6/metrics/; etcd's /health, `reason` */
 function etcdOf({ facts }: HostAnswer): EtcdStatus {
-    const answers = facts["etcd-health"] !== "";
-    const { health, reason } = answers ? JSON.parse(facts["etcd-health"]) : { health: "false" };
+    const { health, reason } = JSON.parse(facts["etcd-health"] || "{}");
+    const slow = health === undefined && facts.etcd_server_has_leader !== undefined;
     return {
-        answers,
+        answers: health !== undefined || slow,
+        ...(slow && { slow }),
         hasLeader: facts.etcd_server_has_leader === "1",
         isLeader: facts.etcd_server_is_leader === "1",
         size: Number(facts.etcd_mvcc_db_total_size_in_bytes ?? 0),

@@ -47,7 +47,7 @@ function clusterProblems(status: ClusterStatus, now: number): Finding[] {
 function hostProblems(host: HostStatus, status: ClusterStatus, now: number): Finding[] {
     const { silent, membership, faults, reboot, certificatesEnd, etcd, loadBalancer } = host;
     if (silent !== undefined) {
-        return [red(`does not answer: ${silent}`, adviceFor(silent))];
+        return [red(`does not answer: ${silent}`, adviceFor(silent, host))];
     }
     if (membership === "none") {
         return [
@@ -139,7 +139,7 @@ export function differenceInWords({ kind, setting }: Difference): string {
     return `${setting} ${words[kind]}, but not by pulumi up`;
 }
 
-function etcdProblems({ answers, hasLeader, alarm, size, quota, snapshotFailed }: EtcdStatus): Finding[] {
+function etcdProblems({ answers, slow, hasLeader, alarm, size, quota, snapshotFailed }: EtcdStatus): Finding[] {
     if (!answers) {
         return [red("its etcd member does not answer", "see 'crictl ps -a' on this host")];
     }
@@ -150,7 +150,8 @@ function etcdProblems({ answers, hasLeader, alarm, size, quota, snapshotFailed }
     }
     const share = size / quota;
     return [
-        ...(alarm ? [red(`its etcd member is unhealthy: ${alarm}`, "see its log: crictl logs")] : []),
+        ...(slow ? [red("its etcd member runs, but is slow", "look at this host's load, disk and network")] : []),
+        ...(alarm ? [alarmProblem(alarm)] : []),
         ...(snapshotFailed
             ? [yellow("its last snapshot of etcd has failed", "see 'journalctl -u kubeadm-ha-snapshot' on this host")]
             : []),
@@ -163,6 +164,15 @@ function etcdProblems({ answers, hasLeader, alarm, size, quota, snapshotFailed }
               ]
             : []),
     ];
+}
+
+function alarmProblem(alarm: string): Finding {
+    return alarm.includes("NOSPACE")
+        ? red(
+              "its etcd member runs, but has the alarm NOSPACE: the database has reached its quota, so it accepts no writes",
+              "compact and defragment etcd, then run 'etcdctl alarm disarm': docs/operations/README.md, etcd is full",
+          )
+        : red(`its etcd member is unhealthy: ${alarm}`, "see its log: crictl logs");
 }
 
 function balancerProblems({ backends, down, forwards }: LoadBalancerStatus): Finding[] {
@@ -187,10 +197,19 @@ function balancerProblems({ backends, down, forwards }: LoadBalancerStatus): Fin
 }
 
 /** Only a host that is off may be lost: `lost: true` removes its etcd member. */
-function adviceFor(silence: string): string {
-    return /ECONNREFUSED|EHOSTUNREACH|ENETUNREACH|ETIMEDOUT|Timed out|did not (answer|reach)/.test(silence)
-        ? "switch it on; if it will not come back, set 'lost: true' on it"
-        : "check login, host key and sudo, and /var/log/auth.log on this host";
+function adviceFor(silence: string, { node }: HostStatus): string {
+    if (/waiting for handshake|timed out during banner exchange|did not finish/.test(silence)) {
+        return "it accepts connections, but is slow: look at its load, disk and network, then run this again";
+    }
+    if (/ECONNREFUSED|Connection refused/.test(silence)) {
+        return "it refuses connections: check its SSH server, the port and the firewall";
+    }
+    if (!/E(HOST|NET)UNREACH|ETIMEDOUT|timed out|No route to host|did not (answer|reach)/.test(silence)) {
+        return "check login, host key and sudo, and /var/log/auth.log on this host";
+    }
+    return node?.conditions.includes("Ready")
+        ? "its Node is Ready, so it may still run: check the network to it, and run this again in a minute"
+        : "switch it on; if it will not come back, set 'lost: true' on it";
 }
 
 function expiry(what: string, end: string | undefined, days: number, now: number, advice: string): Finding[] {

@@ -74,6 +74,36 @@ describe("status of a cluster", () => {
         assert.match(words, /red +w1: has not joined, but the cluster has a Node of its name: it was reinstalled/);
     });
 
+    it("advises 'lost: true' only for a host without a sign of life", () => {
+        const advisesLost = (silence: string, m1 = answer()): boolean =>
+            inWords(...examined({ lb: balancer, m1, m2: m1, m3: silence, w1: answer() })).includes("lost: true");
+        // The words are those of components/ssh, of the library ssh2, and of OpenSSH's client.
+        const off = [
+            "the host did not answer within 5 s",
+            "connect EHOSTUNREACH 192.0.2.13:22",
+            "ssh: connect to host 192.0.2.13 port 22: Connection timed out",
+        ];
+        const on = [
+            "Timed out while waiting for handshake",
+            "Connection timed out during banner exchange",
+            "the command did not finish within 15 s",
+            "connect ECONNREFUSED 192.0.2.13:22",
+        ];
+        assert.deepEqual(
+            [...off, ...on].filter((silence) => advisesLost(silence)),
+            off,
+        );
+        assert.ok(!advisesLost(off[0], answer(node("m3"))), "its Node is Ready");
+    });
+
+    it("tells a full etcd and a slow member from a dead one", () => {
+        const m1 = master(1, 'fact\tetcd-health\t{"health":"false","reason":"ALARM NOSPACE"}'); // from etcd 3.7.0
+        const m2 = master(0, "fact\tetcd-health\t");
+        const words = inWords(...examined({ lb: balancer, m1, m2, m3: master(0), w1: answer() }));
+        assert.match(words, /m1: .*alarm NOSPACE.*\n.*compact and defragment etcd, then run 'etcdctl alarm disarm'/);
+        assert.match(words, /m2: its etcd member runs, but is slow/);
+    });
+
     it("needs no API server", () => {
         const down = answer(
             "fact\tmembership\tjoined",
