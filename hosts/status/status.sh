@@ -78,7 +78,7 @@ tell_differences() {
   if [ -e "$recorded_before" ] && flock --nonblock /run/kubeadm-ha-locks/step true 2>/dev/null; then
     printf 'fault\ta step was interrupted, so changes by hand cannot be seen\trun "pulumi up" again\n'
   else
-    differences | of_own_role | tr ' ' '\t'
+    changes_by_hand | of_own_role | tr ' ' '\t'
   fi
 }
 

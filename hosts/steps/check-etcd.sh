@@ -21,7 +21,7 @@ explain_unreachable() {
     60) die "etcd at $endpoint shows a certificate that the configured CA has not signed, or that is not valid for this address: $answer" "check the CA in the configuration and the names in the certificate" ;;
     35 | 55 | 56 | 58) die "etcd at $endpoint does not accept the client certificate: $answer" "use one that is signed by the CA that etcd trusts for clients" ;;
   esac
-  ! accepts_connections "$endpoint" || refuse_slow_member "etcd at $endpoint ($answer)"
+  ! is_port_open "$endpoint" || refuse_slow_member "etcd at $endpoint ($answer)"
   die "etcd at $endpoint cannot be reached from this host: $answer" \
     "check that it is on, and check address, port and firewall; if it will not come back, set 'lost: true' on it under etcd.hosts, or remove it from etcd.endpoints"
 }

@@ -47,7 +47,7 @@ worker_fine() {
 gone_already() { [[ $(ask_node "$1") == *'"reason":"NotFound"'* ]]; }
 
 # host_runs ROLE SSH-SERVER API-SERVER: a firewall may keep this host from the SSH port.
-host_runs() { accepts_connections "$2" || { [ "$1" = master ] && accepts_connections "$3"; }; }
+host_runs() { is_port_open "$2" || { [ "$1" = master ] && is_port_open "$3"; }; }
 
 # Retries for a while, because an API server may have just started. A master that never joined has nothing to leave.
 fine() {

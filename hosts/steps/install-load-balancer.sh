@@ -15,7 +15,7 @@ has_stream_module() { command -v nginx >/dev/null && find /etc/nginx/modules-ena
 install_nginx() {
   local had_nginx=no
   command -v nginx >/dev/null && had_nginx=yes
-  install_packages nginx-light libnginx-mod-stream
+  install_service_packages nginx-light libnginx-mod-stream
   # The package starts a web server on port 80 that is not needed.
   if [ "$had_nginx" != yes ]; then run systemctl disable --now nginx; fi
 }
@@ -44,7 +44,7 @@ receive_file # the cluster's CA
 refuse_other_load_balancer /run/kubeadm-ha/cluster-ca.crt
 receive_files_for_present_name
 has_stream_module || install_nginx
-command -v curl >/dev/null || install_packages curl
+command -v curl >/dev/null || install_service_packages curl
 
 unit_settings=$(sandbox "CAP_CHOWN CAP_DAC_OVERRIDE CAP_KILL CAP_NET_BIND_SERVICE CAP_SETGID CAP_SETUID CAP_SYS_RESOURCE" "AF_INET AF_INET6 AF_UNIX AF_NETLINK")
 readonly unit_settings write_running_conf="/bin/bash -c '. \$STEP_LIB/load-balancer/nginx.sh && write_running_conf'"

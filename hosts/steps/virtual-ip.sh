@@ -60,7 +60,7 @@ mapfile -t others < <(peer_addresses)
 sed -i "s/@INTERFACE@/$(interface_of "$own_address")/" "$keepalived_conf.new"
 device=$(sed -n "s|^ *$address/32 dev ||p" "$keepalived_conf.new")
 refuse_red "$(check_network "$address" "$device" "$own_address" "${others[@]}")"
-command -v keepalived >/dev/null || install_packages keepalived
+command -v keepalived >/dev/null || install_service_packages keepalived
 mistakes=$(mistakes_in "$keepalived_conf.new")
 [ -z "$mistakes" ] || die "keepalived does not accept $keepalived_conf.new: $mistakes" "look at that file on this host"
 holder=$(holder_of "$address" "$port" "$device" "${others[@]}")

@@ -59,7 +59,7 @@ forget_record() { rm -f "$recorded" "$recorded".* "$recorded_before" "$recorded_
 
 # Prints "changed SETTING", "missing SETTING" or "new SETTING" for each difference from the record. Prints nothing while
 # a step runs, or if there is no record yet.
-differences() {
+changes_by_hand() {
   [ -s "$recorded" ] && [ ! -e "$recorded_before" ] || return 0
   present_settings | awk -F '\t' '
     FILENAME == ARGV[1] { recorded[$1] = $2; next }

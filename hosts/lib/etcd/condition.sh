@@ -20,15 +20,15 @@ condition_of() {
     echo healthy
   elif [[ $1 =~ $alarm_pattern ]]; then
     echo "alarm:${BASH_REMATCH[2]}"
-  elif accepts_connections "$2"; then
+  elif is_port_open "$2"; then
     echo slow
   else
     echo dead
   fi
 }
 
-# accepts_connections [SCHEME://]HOST:PORT: the kernel accepts them even for a program that gets no CPU time.
-accepts_connections() { timeout 3 bash -c ": </dev/tcp/$(host_of_url "$1")/${1##*:}" 2>/dev/null; }
+# is_port_open [SCHEME://]HOST:PORT: the kernel accepts them even for a program that gets no CPU time.
+is_port_open() { timeout 3 bash -c ": </dev/tcp/$(host_of_url "$1")/${1##*:}" 2>/dev/null; }
 
 host_of_url() {
   local authority=${1#*://}

@@ -6,7 +6,7 @@ readonly lib_service=1
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/packages/apt.sh"
 
-install_packages() {
+install_service_packages() {
   command -v apt-get >/dev/null || die "$* is missing and there is no apt-get here" "install nginx with its stream module, curl, and for a virtual IP address keepalived"
   say "installs $*"
   apt_update --quiet || log_line "goes on with the existing package lists"

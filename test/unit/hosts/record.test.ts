@@ -78,7 +78,7 @@ describe("record of what the steps have set up", () => {
     }
 
     function differences(): string[] {
-        return run("differences").replaceAll(host.path, "").split("\n").filter(Boolean);
+        return run("changes_by_hand").replaceAll(host.path, "").split("\n").filter(Boolean);
     }
 
     function run(script: string): string {
