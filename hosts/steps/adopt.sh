@@ -51,14 +51,14 @@ say_unlisted_workers() {
 }
 
 receive_file
-refuse_other_cluster
-if is_joined; then
+decide
+if [ "$action" = keep ]; then
   say "has adopted the cluster already"
   exit 0
 fi
 receive_init_settings
 refuse_other_init_host
-is_member_by_hand || die "this host is no longer the master that was inspected" "check its address, and look at /etc/kubernetes on it"
+[ "$action" = adopt ] || die "this host is no longer the master that was inspected" "check its address, and look at /etc/kubernetes on it"
 trap 'remove_identity && rm -rf "$new_pki"' EXIT
 receive_files
 mend_master

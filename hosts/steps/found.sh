@@ -43,12 +43,11 @@ spread_dns() {
 endpoint_ready() { run kubectl --kubeconfig "$admin" --request-timeout=5s get --raw /readyz; }
 
 receive_file
-refuse_other_cluster
-if is_joined; then
+decide
+if [ "$action" = keep ]; then
   say "is a master of the cluster already"
   exit 0
 fi
-refuse_foreign
 receive_init_settings
 refuse_other_init_host
 if ! attempt_finished; then

@@ -99,24 +99,22 @@ uncordon_after_leave() {
 is_stacked_master() { [ "$ROLE" = master ] && [ "$ETCD" = stacked ]; }
 
 receive_file
-refuse_other_cluster
-if is_joined; then
-  create_missing_node
-  refuse_evicted
+decide
+if [ "$action" = keep ] || [ "$action" = register ]; then
+  if [ "$action" = register ]; then create_missing_node; fi
   bring_back_api_server # of a `leave` that was killed
   verify
   uncordon_after_leave
   say "is a node already"
   exit 0
 fi
-if is_member_by_hand; then
+if [ "$action" = adopt ]; then
   if [ "$ROLE" = master ]; then take_over_further_master; else lead_worker_to_endpoint; fi
   verify
   mark_joined
   say "is adopted as a $ROLE"
   exit 0
 fi
-refuse_foreign
 if ! attempt_finished; then
   trap 'rm -f "$discovery" "$identity".* && remove_identity' EXIT
   receive_file # the node's identity

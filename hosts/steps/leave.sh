@@ -19,7 +19,7 @@ if [ "$ROLE" != worker ]; then
 fi
 
 # Shuts the API server down gracefully while etcd still answers: connected clients move to the other masters. Saves its
-# manifest until the etcd member has left.
+# manifest for as long as the master can stay.
 end_api_server() {
   [ -e "$api_server_pod" ] || return 0
   say "stops its API server"
@@ -29,15 +29,8 @@ end_api_server() {
 
 member_answers() { etcd_runs && etcd_pod='' etcdctl endpoint health >/dev/null 2>&1; }
 
-# Checks whether a join has failed after kubeadm had written the kubeconfigs. A master may then be a member of etcd, and a
-# worker may have a Node.
-has_half_joined() {
-  ! is_joined && [ -e "$attempt_marker" ] || return 1
-  if [ "$ROLE" = master ]; then [ -s /etc/kubernetes/admin.conf ]; else is_registered; fi
-}
-
 # kubeadm adds the member before it writes the static pod.
-has_etcd_member() { [ -e /etc/kubernetes/manifests/etcd.yaml ] || { [ "$ROLE" = master ] && has_half_joined && [ "$ETCD" = stacked ]; }; }
+has_etcd_member() { [ -e /etc/kubernetes/manifests/etcd.yaml ] || { [ "$ROLE" = master ] && ! is_joined && [ "$ETCD" = stacked ]; }; }
 
 # Without kubelet, an evicted pod would stay for ever. The cluster deletes the pods when this host's Node is deleted.
 stop_pods_without_kubelet() {
@@ -49,21 +42,23 @@ stop_pods_without_kubelet() {
 
 kubelet_works() { { kubelet_healthy && node_ready; } || { start_stopped_kubelet && within 60 steady 5 kubelet_healthy; }; }
 
-# The node's state before this run cordons it; empty if the node has no way back.
-before=''
-
-# If the node cannot leave, it takes pods again: the user may keep it.
+# If the node cannot leave, it takes pods again: the user may keep it. The cordon may be that of a run that was killed.
 finish() {
   bring_back_api_server
-  if [ "$before" = open ]; then { run kube --request-timeout=30s uncordon "$NODE_NAME" && rm -f "$leave_cordon_marker"; } || true; fi
+  if [ -e "$leave_cordon_marker" ] && [ ! -e "$drained_marker" ]; then
+    { run kube --request-timeout=30s uncordon "$NODE_NAME" && rm -f "$leave_cordon_marker"; } || true
+  fi
   remove_identity
 }
+
+give_up_way_back() { rm -f "$ended_api_server" "$leave_cordon_marker"; }
 
 trap finish EXIT
 receive_files
 read_drain_settings
 replace_old_identity
-if ! is_joined && ! has_half_joined; then
+decide
+if [ "$action" = skip ]; then
   say "is not a node of the cluster; there is nothing to leave"
   exit 0
 fi
@@ -90,10 +85,10 @@ if has_etcd_member; then
   say "leaves etcd"
   # Does not use kubeadm (reset phase remove-etcd-member): if that fails, it wipes the data and reports success.
   remove_own_member
+  give_up_way_back
 fi
-before=''
-rm -f "$ended_api_server"
 run kube --request-timeout=30s delete node "$NODE_NAME" --ignore-not-found || die "the Node could not be deleted"
+give_up_way_back
 # If the host is not reset afterwards, kubelet would create the Node again at the next boot.
 run systemctl disable --now kubelet || true
 say "has left the cluster"

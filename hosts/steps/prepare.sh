@@ -53,44 +53,31 @@ set_up_services() {
 
 keeps_old_containerd() { { has_joined || is_member_by_hand; } && containerd_is_old; }
 
-was_prepared_for_another_cluster() { ! has_joined && carries_other_cluster_id; }
-
-# "reset: true" is for the remains of an earlier cluster. A user may have forgotten it in the configuration.
-refuse_living_node() {
-  ! lives_in_other_cluster || die "this host is node $(marked_name) of another cluster of kubeadm-ha, and its kubelet runs" \
-    "check the host's address; if it is right, remove the host from that cluster first, or, if that cluster no longer exists, run 'systemctl disable --now kubelet' on this host"
-  ! serves_without_its_node || die "the cluster has no Node $(marked_name) any more, but this host still serves its API, and its etcd member counts for the quorum" \
-    "run 'systemctl restart kubelet' on this host: kubelet creates the Node again; then run 'pulumi up'"
+wipe() {
+  say "removes what an earlier cluster left (reset: true)$([ ! -e "$member_manifest" ] || echo ", including its etcd data")"
+  clear_node
+  drop_cluster_id
+  decide # the files of other programs are back
 }
 
-# Checks whether this host's own API server also says that the Node is gone: then it has the cluster's current data.
-# After a recovery (docs/recovery.md), masters that were left out still have their Nodes.
-serves_without_its_node() {
-  local answer
-  [ -e "$member_manifest" ] && is_evicted || return 1
-  ! answer=$(kubectl --kubeconfig "$kubelet_kubeconfig" --server https://127.0.0.1:6443 --tls-server-name kubernetes --request-timeout=10s \
-    get node "$(marked_name)" 2>&1) || return 1
-  log_line "$answer"
-  [[ $answer == *NotFound* ]]
+# The Node of an unfinished removal may be cordoned, and kubeadm refuses its name while it is Ready.
+delete_own_node() {
+  say "has no etcd member any more: deletes its Node"
+  run kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=30s delete node "$NODE_NAME" --ignore-not-found \
+    || die "the Node could not be deleted"
 }
 
-has_removed_member() { [ "$ROLE" = etcd ] && is_removed_member; }
-
-# Wipes what an earlier cluster left, if the configuration has 'reset: true', but never a running node of this cluster.
-# The CA identifies the cluster. The cluster id may be different after the state was restored from a backup.
 wipe_or_refuse() {
-  if [ "$RESET" = yes ]; then create_missing_node; fi
-  if [ "$RESET" = yes ] && { is_foreign || is_of_other_cluster || is_evicted || has_removed_member || was_prepared_for_another_cluster; }; then
-    refuse_living_node
-    say "removes what an earlier cluster left (reset: true)$([ ! -e "$member_manifest" ] || echo ", including its etcd data")"
-    clear_node
-    drop_cluster_id
-  fi
-  refuse_foreign
-  refuse_other_cluster
+  decide "$RESET"
+  case $action in
+    register) create_missing_node ;;
+    wipe) wipe ;;
+    delete-node-and-wipe)
+      delete_own_node
+      wipe
+      ;;
+  esac
   refuse_other_name
-  ! has_removed_member || die "etcd has removed the member of this host, which was lost, and never accepts its data again" \
-    "set 'reset: true' on it: 'pulumi up' then wipes it, and it joins again"
 }
 
 receive_file # the cluster's CA
@@ -100,6 +87,8 @@ refuse_forgotten_adoption
 refuse_missed_phase
 if [ "$ROLE" = etcd ]; then
   . "$STEP_LIB/etcd/external-member.sh"
+elif [ "$ROLE" = master ]; then
+  . "$STEP_LIB/etcd/etcd.sh"
 fi
 if [ "$CONTAINERD_UPGRADE" != yes ]; then refuse_old_containerd; fi
 refuse_unfinished_containerd_upgrade

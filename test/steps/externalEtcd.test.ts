@@ -84,9 +84,7 @@ describeChange("leave: a master with external etcd", {
     steps: onExternal("m2", "leave"),
     check: (cluster) => assertConsistsOf(cluster, members, ["m1"]),
     async takeBack(cluster) {
-        const places = ["etc/kubernetes/manifests", "var/lib/kubeadm-ha"];
-        const canStay = places.some((place) => cluster.host("m2").has(`${place}/kube-apiserver.yaml`));
-        const first = canStay ? [] : ["leave", "reset", "prepare"];
+        const first = cluster.nodes.includes("m2") ? [] : ["leave", "reset", "prepare"];
         await cluster.run(...onExternal("m2", ...first, "join"));
         assertConsistsOf(cluster, members, ["m1", "m2"]);
     },

@@ -7,56 +7,17 @@ readonly lib_identity=1
 . "$STEP_LIB/core/disk.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/node/ca-bundle.sh"
+. "$STEP_LIB/node/state.sh"
 
-readonly kubelet_kubeconfig=/etc/kubernetes/kubelet.conf
-# CA certificate of the step's cluster, always the first file on stdin. During a CA rotation the file has two
-# certificates: first the CA that signs, then the other one. Either one identifies the cluster.
-readonly cluster_ca=/run/kubeadm-ha/cluster-ca.crt
-# Written after a verified initialization or join: "CLUSTER-ID NODE-NAME".
-readonly joined_marker=/var/lib/kubeadm-ha/joined
-# Written before `kubeadm init` or `kubeadm join` ("begun ID VERSION") and after it ("finished …"). If a step was
-# interrupted in between, its files may be removed. If kubeadm has finished, only the rest of the step is missing.
-readonly attempt_marker=/var/lib/kubeadm-ha/attempt
+readonly foreign_reason="this host belongs to a cluster that kubeadm-ha did not create (there is $kubelet_kubeconfig, or the static pod of an API server or of etcd)"
 readonly wipe_advice="choose a different host, or, if nothing on this one is needed, set 'reset: true' on it: 'pulumi up' then wipes it, and it joins again"
 
-# Manifest of the API server, and its place while this master leaves. The manifest is moved back if the master cannot
-# leave.
-readonly api_server_pod=/etc/kubernetes/manifests/kube-apiserver.yaml ended_api_server=/var/lib/kubeadm-ha/kube-apiserver.yaml
+# Place of the API server's manifest while this master leaves. The manifest is moved back if the master cannot leave.
+readonly ended_api_server=/var/lib/kubeadm-ha/kube-apiserver.yaml
 
 bring_back_api_server() { [ ! -e "$ended_api_server" ] || mv -f "$ended_api_server" "$api_server_pod"; }
 
 cluster_id() { first_id "$cluster_ca"; }
-
-is_id_of_cluster() { has_certificate "$cluster_ca" "$1"; }
-
-has_joined() { [ -s "$joined_marker" ]; }
-
-is_joined() { [ -s "$joined_marker" ] && [ -s "$kubelet_kubeconfig" ]; }
-
-marked_cluster() { cut -d' ' -f1 "$joined_marker" 2>/dev/null || true; }
-
-marked_name() { cut -d' ' -f2 "$joined_marker" 2>/dev/null || true; }
-
-is_of_other_cluster() { [ -s "$joined_marker" ] && ! is_id_of_cluster "$(marked_cluster)"; }
-
-# Checks for traces of a cluster that kubeadm-ha did not create.
-is_foreign() {
-  [ ! -e "$attempt_marker" ] && [ ! -e "$joined_marker" ] && ! is_member_by_hand || return 1
-  [ -e "$kubelet_kubeconfig" ] || [ -e "$api_server_pod" ] || [ -e /etc/kubernetes/manifests/etcd.yaml ]
-}
-
-# Checks for a node of this cluster that kubeadm-ha did not join, and that is to be adopted (adopt: true).
-is_member_by_hand() {
-  [ "${ADOPTED:-no}" = yes ] && [ ! -e "$attempt_marker" ] && [ ! -e "$joined_marker" ] && [ -s "$kubelet_kubeconfig" ] \
-    && [ "$(fingerprint "$cluster_ca")" = "$(fingerprint /etc/kubernetes/pki/ca.crt)" ]
-}
-
-# Checks for a node of the cluster that is adopted, on a host where no step has delivered the cluster's CA.
-is_to_be_adopted() { [ "${ADOPTED:-no}" = yes ] && ! has_joined && [ -s "$kubelet_kubeconfig" ]; }
-
-# fingerprint FILE: prints the certificate's fingerprint, or, if the file is missing, a text that matches no other
-# certificate.
-fingerprint() { openssl x509 -in "$1" -noout -fingerprint -sha256 2>/dev/null || echo "no certificate: $1"; }
 
 # Prints the node name of this host's kubelet.
 kubelet_name() {
@@ -64,14 +25,26 @@ kubelet_name() {
     | sed -n 's/^ *commonName *= *system:node://p'
 }
 
-# Checks whether the cluster has removed this node (declared lost, or its Node deleted). The host still has all files of
-# a node, so the endpoint is asked. The host's own API server stopped with its etcd member.
-is_evicted() {
-  local answer
-  is_joined || return 1
-  ! answer=$(kubectl --kubeconfig "$kubelet_kubeconfig" --server "https://$ENDPOINT" --request-timeout=10s get node "$(marked_name)" 2>&1) || return 1
-  log_line "$answer"
-  [[ $answer == *NotFound* ]]
+# decide [RESET]: ends the step if the host's state forbids it.
+# Sets: action, what the step has to do (lib/node/state.sh).
+decide() {
+  local rejoin="set 'reset: true' on it: 'pulumi up' then wipes it, and it joins again"
+  action=$(host_action "${1:-no}")
+  case $action in
+    refuse-other) refuse_other_cluster ;;
+    refuse-foreign) die "$foreign_reason" "$wipe_advice" ;;
+    refuse-living)
+      die "this host is node $(marked_name) of another cluster of kubeadm-ha, and its kubelet runs" \
+        "check the host's address; if it is right, remove the host from that cluster first, or, if that cluster no longer exists, run 'systemctl disable --now kubelet' on this host"
+      ;;
+    refuse-unregistered)
+      die "the cluster has no Node $(marked_name) any more, but this host still serves its API, and its etcd member counts for the quorum" \
+        "run 'systemctl restart kubelet' on this host: kubelet creates the Node again; then run 'pulumi up'"
+      ;;
+    refuse-removed) die "this host was node $(marked_name) of the cluster, and the cluster has removed it" "$rejoin" ;;
+    refuse-half-removed) die "master $(marked_name) still has its Node, but no etcd member any more, and etcd never accepts the data of a removed member again" "$rejoin" ;;
+    refuse-removed-member) die "etcd has removed the member of this host, which was lost, and never accepts its data again" "$rejoin" ;;
+  esac
 }
 
 refuse_other_cluster() {
@@ -79,9 +52,7 @@ refuse_other_cluster() {
   ! is_of_other_cluster || die "this host is a node of a different cluster (the CAs do not match)" "$wipe_advice"
 }
 
-refuse_foreign() {
-  ! is_foreign || die "this host belongs to a cluster that kubeadm-ha did not create (there is $kubelet_kubeconfig, or the static pod of an API server or of etcd)" "$wipe_advice"
-}
+refuse_foreign() { ! is_foreign || die "$foreign_reason" "$wipe_advice"; }
 
 # A host must leave the cluster before it gets a different role.
 refuse_other_role() {
@@ -90,18 +61,6 @@ refuse_other_role() {
   if [ -e /etc/kubernetes/controller-manager.conf ]; then present=master; fi
   [ "$present" = "$ROLE" ] || die "this host is a $present of the cluster, and the configuration makes it a $ROLE" \
     "remove it from the configuration and run 'pulumi up', so that it leaves; then add it as a $ROLE"
-}
-
-# Checks whether this host is a running node, or member of an external etcd, of another kubeadm-ha cluster. The Node may
-# be not Ready: that cluster may be waiting for it.
-lives_in_other_cluster() { { is_of_other_cluster || carries_other_cluster_id; } && has_joined && systemctl --quiet is-active kubelet; }
-
-# Checks whether kubelet would create this worker's Node again. A master has lost more: its etcd member.
-can_return() { [ "$ROLE" = worker ] && [ "$(marked_name)" = "$NODE_NAME" ] && [ ! -e /etc/kubernetes/controller-manager.conf ] && systemctl --quiet is-active kubelet; }
-
-refuse_evicted() {
-  ! is_evicted || die "this host was node $(marked_name) of the cluster, and the cluster has removed it" \
-    "set 'reset: true' on it: 'pulumi up' then wipes it, and it joins again"
 }
 
 # Needs NODE_NAME from the present configuration.
@@ -161,7 +120,7 @@ attempt_cut_off() { [ -e "$attempt_marker" ] && ! attempt_finished; }
 # too: they hold the Secrets of a cluster that this host no longer belongs to.
 remove_markers() {
   local folder=/var/lib/kubeadm-ha
-  rm -rf "$joined_marker" "$attempt_marker" "$folder"/{previous-server,upgrade,upgrade.first,last-upgrade,containerd-upgrade,containerd-config-found,before-change,rotation,expired,restoring,kept-settings,kept-settings.new,snapshots,etcd-peers,drained,cordoned-to-leave,coredns-patch.json} "$folder"/etcd-before-recovery-*
+  rm -rf "$joined_marker" "$attempt_marker" "$ended_api_server" "$folder"/{previous-server,upgrade,upgrade.first,last-upgrade,containerd-upgrade,containerd-config-found,before-change,rotation,expired,restoring,kept-settings,kept-settings.new,snapshots,etcd-peers,drained,cordoned-to-leave,coredns-patch.json} "$folder"/etcd-before-recovery-*
 }
 
 # All users may see that the marker exists: components/ssh/host.ts checks it without root.

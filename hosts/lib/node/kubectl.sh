@@ -10,7 +10,8 @@ readonly lib_kubectl=1
 
 readonly admin_kubeconfig=/run/kubeadm-ha/admin.conf node_kubeconfig=/run/kubeadm-ha/node.conf
 
-step_kubeconfig() { if [ "${ROLE:-master}" = worker ]; then echo "$node_kubeconfig"; else echo "$admin_kubeconfig"; fi; }
+# A caller that has no identity of the step may name a kubeconfig of the master in `kubeconfig_override`.
+step_kubeconfig() { if [ "${ROLE:-master}" = worker ]; then echo "$node_kubeconfig"; else echo "${kubeconfig_override:-$admin_kubeconfig}"; fi; }
 
 # Uses the host's own kubeconfig if the one of the step has expired or is missing. A leaving node gets none.
 replace_old_identity() {
