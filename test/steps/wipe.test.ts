@@ -2,7 +2,15 @@ import { strict as assert } from "node:assert";
 import { assertConsistsOf, assertRefused, assertWiped } from "../support/steps/checks";
 import { external, stacked } from "../support/steps/configs";
 import { describeChange } from "../support/steps/describeChange";
-import { afterSteps, oneMaster, oneMember, onStacked, situation, stackedCluster } from "../support/steps/situations";
+import {
+    afterSteps,
+    oneMaster,
+    oneMember,
+    onStacked,
+    situation,
+    stackedCluster,
+    threeMembers,
+} from "../support/steps/situations";
 import { stepsOf } from "../support/steps/steps";
 
 const masters = ["m1", "m2", "m3"];
@@ -57,6 +65,27 @@ describeChange("prepare with 'reset: true': a stopped worker of another cluster,
         assertConsistsOf(cluster, masters, [...masters, "w1"]);
         assert.ok(cluster.host("w1").has("var/lib/etcd/other"));
     },
+});
+
+describe("a lost host that is back, and whose wipe was killed", () => {
+    const memberIsBack = situation(threeMembers, async (cluster) => {
+        cluster.switchOff("e3");
+        await cluster.run(...stepsOf(external({ hosts: { e3: { lost: true } } }))("e1", "forget-etcd"));
+        cluster.shell("e3", "systemctl start kubelet");
+    });
+    const steps = stepsOf(external({ hosts: { e3: reset } }))("e3", "prepare", "maintain-etcd", "join-etcd");
+
+    for (const [evidence, point] of [
+        ["log", /reset: removal of the files/],
+        ["static pod", /\|remove_markers\|/],
+    ] as const) {
+        it(`is wiped and joins, although etcd's ${evidence} is gone`, async () => {
+            const cluster = await memberIsBack();
+            await cluster.interrupt(steps[0], point);
+            await cluster.run(...steps);
+            assertConsistsOf(cluster, ["e1", "e2", "e3"], []);
+        });
+    }
 });
 
 describe("a host is not wiped", () => {

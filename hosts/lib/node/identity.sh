@@ -120,13 +120,14 @@ attempt_cut_off() { [ -e "$attempt_marker" ] && ! attempt_finished; }
 # too: they hold the Secrets of a cluster that this host no longer belongs to.
 remove_markers() {
   local folder=/var/lib/kubeadm-ha
-  rm -rf "$joined_marker" "$attempt_marker" "$ended_api_server" "$folder"/{previous-server,upgrade,upgrade.first,last-upgrade,containerd-upgrade,containerd-config-found,before-change,rotation,expired,restoring,kept-settings,kept-settings.new,snapshots,etcd-peers,drained,cordoned-to-leave,coredns-patch.json} "$folder"/etcd-before-recovery-*
+  rm -rf "$joined_marker" "$attempt_marker" "$removed_member_marker" "$ended_api_server" "$folder"/{previous-server,upgrade,upgrade.first,last-upgrade,containerd-upgrade,containerd-config-found,before-change,rotation,expired,restoring,kept-settings,kept-settings.new,snapshots,etcd-peers,drained,cordoned-to-leave,coredns-patch.json} "$folder"/etcd-before-recovery-*
 }
 
 # All users may see that the marker exists: components/ssh/host.ts checks it without root.
 mark_joined() {
   mkdir -p "$(dirname "$joined_marker")"
   chmod 0755 "$(dirname "$joined_marker")"
+  rm -f "$removed_member_marker"
   echo "$(cluster_id) $NODE_NAME" >"$joined_marker.tmp"
   write_out
   put_marker "$joined_marker"

@@ -18,6 +18,8 @@ readonly joined_marker=/var/lib/kubeadm-ha/joined
 # Written before `kubeadm init` or `kubeadm join` ("begun ID VERSION") and after it ("finished …"). If a step was
 # interrupted in between, its files may be removed. If kubeadm has finished, only the rest of the step is missing.
 readonly attempt_marker=/var/lib/kubeadm-ha/attempt
+# Written before a removed member of external etcd is wiped. The wipe deletes etcd's log, which is the only other evidence.
+readonly removed_member_marker=/var/lib/kubeadm-ha/member-removed
 
 # action_for STEP ROLE OWNER MEMBERSHIP RESET: prints what the step does. The first line that matches decides.
 action_for() {
@@ -99,7 +101,7 @@ may_have_entered() {
 # Needs lib/etcd/external-member.sh on a host of external etcd, and lib/etcd/etcd.sh on a master.
 membership_in_cluster() {
   if [ "$ROLE" = etcd ]; then
-    if is_removed_member; then echo removed; elif answers_health https://127.0.0.1:2379; then echo joined; else echo unknown; fi
+    membership_in_external_etcd
     return
   fi
   case $(node_at_endpoint) in
@@ -107,6 +109,16 @@ membership_in_cluster() {
     missing) if can_return || serves_without_its_node; then echo unregistered; else echo removed; fi ;;
     *) echo unknown ;;
   esac
+}
+
+membership_in_external_etcd() {
+  if answers_health https://127.0.0.1:2379; then
+    echo joined
+  elif [ -e "$removed_member_marker" ] || is_removed_member; then
+    echo removed
+  else
+    echo unknown
+  fi
 }
 
 # A removal takes the etcd member first, so a Node does not prove that a master still has one. An API server that
