@@ -22,6 +22,10 @@ function install(folder) {
     }
 }
 
+const link = join(project, "node_modules", ".bin", "node");
+// If the link exists, this script runs on it. `npm ci` removes it.
+const needsOwnNode = existsSync(link) || Number(process.versions.node.split(".")[0]) < oldestNode;
+
 const marker = join(project, "node_modules", ".installed-lock");
 const lock = createHash("sha256")
     .update(readFileSync(join(project, "package-lock.json")))
@@ -32,8 +36,7 @@ if (!existsSync(marker) || readFileSync(marker, "utf8") !== lock) {
     writeFileSync(marker, lock);
 }
 
-const link = join(project, "node_modules", ".bin", "node");
-if (Number(process.versions.node.split(".")[0]) < oldestNode && !existsSync(link)) {
+if (needsOwnNode && !existsSync(link)) {
     const folder = join(toolchain, "node");
     const program = join(folder, "node_modules", `node-${process.platform}-${process.arch}`, "bin", "node");
     if (!existsSync(program)) {
