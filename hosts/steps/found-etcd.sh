@@ -11,12 +11,11 @@ set -euo pipefail
 . /etc/kubeadm-ha/host.conf
 
 receive_file
-refuse_other_cluster
-if is_member; then
+decide
+if [ "$action" = keep ]; then
   say "is a member of etcd already"
   exit 0
 fi
-refuse_foreign
 receive_init_settings
 refuse_other_init_host
 if ! attempt_finished; then

@@ -22,13 +22,12 @@ promote() {
 }
 
 receive_file
-refuse_other_cluster
-if is_member; then
+decide
+if [ "$action" = keep ]; then
   wait_for_member 120 "etcd is healthy"
   say "is a member of etcd already"
   exit 0
 fi
-refuse_foreign
 receive_files
 ask_peers
 if ! attempt_finished; then

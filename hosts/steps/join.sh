@@ -83,10 +83,8 @@ tell_not_ready() {
 # that join at the same time wait for one another, but not for one that does not join.
 wait_for_earlier_masters() {
   local name
-  for name in $(</run/kubeadm-ha/earlier-masters); do within 60 seldom votes "$name" || true; done
+  for name in $(</run/kubeadm-ha/earlier-masters); do within 60 seldom is_voter "$name" || true; done
 }
-
-votes() { etcdctl member list | awk -F', ' -v name="$1" '$3 == name && $6 == "false" { found = 1 } END { exit !found }'; }
 
 # A `leave` that was killed could not uncordon the node, and the user has put the host back into the configuration.
 uncordon_after_leave() {

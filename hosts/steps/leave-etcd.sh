@@ -6,7 +6,7 @@ set -euo pipefail
 . "$STEP_LIB/etcd/leadership.sh"
 . /etc/kubeadm-ha/host.conf
 
-if is_removed_member; then
+if [ -e "$removed_member_marker" ] || is_removed_member; then
   say "etcd has removed its member already" # this step was interrupted, and a removed member answers nobody
 elif is_member; then
   refuse_loss_of_quorum

@@ -17,7 +17,6 @@ readonly lib_backup_manifests=1
 readonly kept_manifests=$before_change/manifests
 backups["manifests"]=$kept_manifests
 
-keep_manifests() { begin_change manifests; }
 verify_manifests() { within 240 steady 10 control_plane_healthy; }
 
 save_manifests() {

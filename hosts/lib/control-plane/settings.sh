@@ -115,12 +115,9 @@ change_control_plane() {
   say "its control plane gets new settings: $(tr '\n' ' ' <<<"${1:-those of an interrupted change}")"
   begin_change manifests
   if [ "$2" = yes ]; then restart_control_plane renew_and_replace; else restart_control_plane replace_manifests; fi
-  confirm_manifests "the configured settings" \
+  confirm_change manifests "the configured settings" \
     "correct the setting that the lines above report, under kubeadm.clusterConfiguration or in a patch, then run 'pulumi up' again"
 }
-
-# confirm_manifests CHANGE ADVICE: restores the previous manifests if the control plane does not become healthy.
-confirm_manifests() { confirm_change manifests "$@"; }
 
 renew_and_replace() {
   renew_certificates

@@ -38,11 +38,11 @@ upgrade_master() {
   render_upgraded_manifests
   drain_node
   refuse_while_others_are_ill # again, because a drain takes minutes
-  keep_manifests
+  begin_change manifests
   keep_files
   replace_kubelet replace_control_plane
   forget_kept_files
-  confirm_manifests "Kubernetes $KUBERNETES_VERSION" \
+  confirm_change manifests "Kubernetes $KUBERNETES_VERSION" \
     "fix the problem that the lines above show, then run 'pulumi up' again: it continues with this node. To go back, see docs/recovery.md, If an upgrade stops"
   wait_for_upgraded_node
   finish_with_kubeadm
@@ -106,7 +106,7 @@ replace_control_plane() {
 # kubeadm finds the manifests as it would write them, so it restarts nothing. It updates what the cluster stores. Its check
 # CreateJob would fail on a single master, which is cordoned now, if all workers have taints.
 finish_with_kubeadm() {
-  keep_kubelet_settings
+  begin_change kubelet
   if [ -e "$upgrade_marker.first" ]; then kubeadm_upgrade apply --yes --ignore-preflight-errors CreateJob; else kubeadm_upgrade node; fi
   take_up_kubelet_settings
   wait_until 300 "the control plane of this host is healthy" control_plane_healthy

@@ -30,7 +30,7 @@ update_etcd_before_upgrade() {
   cp "$manifest" "$wanted_manifests"
   use_etcd "$oldest_beside_37-0"
   have_image "$(image_in "$wanted_manifests/etcd.yaml" | grep '/etcd:')"
-  keep_manifests
+  begin_change manifests
   restart_control_plane put_manifest "$wanted_manifests/etcd.yaml"
-  confirm_manifests "etcd $oldest_beside_37" "fix the problem that the lines above show, then run 'pulumi up' again"
+  confirm_change manifests "etcd $oldest_beside_37" "fix the problem that the lines above show, then run 'pulumi up' again"
 }

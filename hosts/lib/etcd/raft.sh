@@ -26,5 +26,5 @@ is_metric_set() { [[ $'\n'$(raft_metrics) == *$'\n'"etcd_server_$1 1"$'\n'* ]]; 
 # Prints the index of the last entry that the member knows to be committed. After a restart, it reports only entries
 # that it has applied.
 raft_index() {
-  raft_metrics | awk '/^etcd_server_proposals_(committed|applied)_total / && $2 > highest { highest = $2 } END { printf "%d", highest }'
+  raft_metrics | awk '/^etcd_server_proposals_(committed|applied)_total / && $2 > highest { highest = $2 } END { printf "%.0f", highest }'
 }

@@ -54,7 +54,7 @@ describe_snapshot() {
     sha256 "$(sha256sum "$1" | cut -d' ' -f1)" \
     etcd "$(in_member etcd --version | sed -n 's/^etcd Version: //p')" \
     kubernetes "$(kubelet --version | sed 's/^Kubernetes v//')" \
-    members "$(etcdctl member list | awk -F', ' '{ print $3 }' | sort | paste -sd ' ')" \
+    members "$(list_members | cut -d' ' -f2 | sort | paste -sd ' ')" \
     cas "$(present_cas)" \
     encryption "$(tr ' ' '\n' <<<"$3 $(encryption_keys)" | sed '/^$/d' | sort --unique | paste -sd ' ')" # they may have changed meanwhile
 }

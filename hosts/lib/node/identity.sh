@@ -5,6 +5,7 @@
 readonly lib_identity=1
 . "$STEP_LIB/core/cluster-id.sh"
 . "$STEP_LIB/core/disk.sh"
+. "$STEP_LIB/core/rollback.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/node/ca-bundle.sh"
 . "$STEP_LIB/node/state.sh"
@@ -51,8 +52,6 @@ refuse_other_cluster() {
   refuse_other_cluster_id
   ! is_of_other_cluster || die "this host is a node of a different cluster (the CAs do not match)" "$wipe_advice"
 }
-
-refuse_foreign() { ! is_foreign || die "$foreign_reason" "$wipe_advice"; }
 
 # A host must leave the cluster before it gets a different role.
 refuse_other_role() {
@@ -120,7 +119,7 @@ attempt_cut_off() { [ -e "$attempt_marker" ] && ! attempt_finished; }
 # too: they hold the Secrets of a cluster that this host no longer belongs to.
 remove_markers() {
   local folder=/var/lib/kubeadm-ha
-  rm -rf "$joined_marker" "$attempt_marker" "$removed_member_marker" "$ended_api_server" "$folder"/{previous-server,upgrade,upgrade.first,last-upgrade,containerd-upgrade,containerd-config-found,before-change,rotation,expired,restoring,kept-settings,kept-settings.new,snapshots,etcd-peers,drained,cordoned-to-leave,coredns-patch.json} "$folder"/etcd-before-recovery-*
+  rm -rf "$before_change" "$joined_marker" "$attempt_marker" "$removed_member_marker" "$ended_api_server" "$folder"/{previous-server,upgrade,upgrade.first,last-upgrade,containerd-upgrade,containerd-config-found,rotation,expired,restoring,kept-settings,kept-settings.new,snapshots,etcd-peers,drained,cordoned-to-leave,coredns-patch.json} "$folder"/etcd-before-recovery-*
 }
 
 # All users may see that the marker exists: components/ssh/host.ts checks it without root.

@@ -28,8 +28,6 @@ write_kubelet_settings() {
   rm -rf /etc/kubernetes/tmp/kubeadm-kubelet-config*
 }
 
-keep_kubelet_settings() { begin_change kubelet; }
-
 # Restarts kubelet if kubeadm has changed its settings.
 take_up_kubelet_settings() {
   if ! cmp -s "$kubelet_settings" "${backups[kubelet]}"; then

@@ -20,9 +20,9 @@ describe("before a master's upgrade", () => {
             NODE_NAME=m1 ETCD=${topology} KUBERNETES_VERSION=${to}
             say() { echo "$*"; }
             have_image() { echo "needs $1"; }
-            keep_manifests() { :; }
+            begin_change() { :; }
             restart_control_plane() { "$@"; }
-            confirm_manifests() { :; }
+            confirm_change() { :; }
             update_etcd_before_upgrade`,
             { env: { ROLE: "master" } },
         );

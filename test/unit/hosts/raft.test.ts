@@ -23,6 +23,8 @@ describe("Raft index of an etcd member", () => {
         assert.equal(tellsOf("etcd_server_has_leader 1", `${applied} 4709`, `${committed} 4711`), "4711 leader");
     });
 
+    it("may be above 2^31", () => assert.equal(tellsOf(`${committed} 5e+09`), "5000000000 none"));
+
     it("is the last applied entry after a restart without a quorum, also in exponent notation", () => {
         const lines = [`# TYPE ${applied} gauge`, "etcd_server_has_leader 0", `${applied} 1.2345678e+07`];
         assert.equal(tellsOf(...lines, `${committed} 0`), "12345678 none");
