@@ -74,7 +74,7 @@ function removed(part: Part, role: string): Finding[] {
     const removal = {
         leaves: "leaves the cluster",
         "is lost": "is marked lost: another host removes it from the cluster",
-        "is replaced": "has a replaced step, which removes it from the cluster",
+        "is replaced": "has a replaced step, which its host repeats or refuses",
         joins: undefined,
         stays: undefined,
         "was removed": undefined,

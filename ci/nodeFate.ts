@@ -10,11 +10,11 @@ export type NodeFate =
     | "is lost"
     /** Removed from the cluster earlier: the plan only deletes its state, and runs nothing. */
     | "was removed"
-    /** A membership step is replaced, which removes the node from the cluster. */
+    /** A membership step is replaced. Only the hold on its host keeps the node in the cluster. */
     | "is replaced"
     | "stays";
 
-/** Resources that make a host a node or a member. Deleting or replacing one removes the host from the cluster. */
+/** Resources that make a host a node or a member. Deleting one removes the host from the cluster. */
 const membership = /-(host|join|node|leave|join-etcd|leave-etcd|reset)$/;
 
 /** Operations that keep a resource. Every other operation, known or unknown, counts as a removal. */

@@ -3,6 +3,8 @@ import { etcdMemberType, masterType, workerType } from "../components/pulumi/nod
 import { stepTypes } from "../components/pulumi/pluginTypes";
 import type { PlannedResource } from "./plan";
 
+const workerStep = /(?<!-store-snapshots)-(host|node|hold|join|drain(-hold)?|containerd)$/;
+
 /** One part of a cluster that a plan changes: a node, an etcd member, the PKI, the initialization … */
 export interface Part {
     /** Type of its component, or `workerType` for a worker. Undefined for resources outside a cluster. */
@@ -31,10 +33,10 @@ export function partsOf(plan: PlannedResource[]): Part[] {
         const top = types[cluster + 1] === externalEtcdType && types[cluster + 2] === etcdMemberType ? 2 : 1;
         const below = cluster < 0 ? undefined : (types[cluster + top] ?? clusterType);
         const isStep = below !== undefined && stepTypes.includes(below);
-        const ofWorker = isStep && /-(host|node|join|drain|containerd)$/.test(name);
+        const ofWorker = isStep && workerStep.test(name);
         const type = ofWorker ? workerType : isStep ? clusterType : below;
         const isComponent = !isStep && types.length === cluster + top + 1;
-        const nodeName = ofWorker ? name.replace(/-[a-z]+$/, "") : isComponent ? name : parent;
+        const nodeName = ofWorker ? name.replace(workerStep, "") : isComponent ? name : parent;
         const node = isNodeType(type) ? nodeName : undefined;
         const key = `${node ? 0 : 1} ${node ?? ""} ${type ?? ""}`;
         const part = parts.get(key) ?? { type, node, resources: [] };

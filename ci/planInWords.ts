@@ -37,7 +37,7 @@ function title(part: Part): string {
         leaves: " leaves the cluster",
         "is lost": " is marked lost: another host removes it from the cluster, and nothing runs on it",
         "was removed": " was removed earlier: only its state is deleted, and nothing runs",
-        "is replaced": " has a replaced step, which removes it from the cluster",
+        "is replaced": " has a replaced step, which its host repeats or refuses",
         stays: change(part),
     }[nodeFate(part)];
     return `**${part.node}** (${roles[part.type ?? ""]})${fate}`;

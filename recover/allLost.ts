@@ -54,8 +54,8 @@ export async function forgetLostCluster({ agreed, say, ...place }: CommandOption
     // With an external etcd, masters may be left.
     const left = masters.filter(({ name }) => "stdout" in (answers.get(name) as Outcome));
     const ended = [
-        ...(await run(hasEtcd ? left : [...left, ...workers], "reset")),
-        ...(await run(loadBalancers, "remove-load-balancer")),
+        ...(await run(hasEtcd ? left : [...left, ...workers], "reset --confirmed")),
+        ...(await run(loadBalancers, "remove-load-balancer --confirmed")),
     ];
     const silent = ended.flatMap(([name, outcome]) => ("failed" in outcome ? [name] : []));
     if (silent.length > 0) {

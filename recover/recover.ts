@@ -41,7 +41,7 @@ export async function recover({ from, agreed, say, ...place }: RecoverOptions): 
     };
     complete(await run({ hosts: [master], step: "recover", files: [gone] }));
     const wiped = cluster.masters.filter(({ name }) => judgement.wiped.includes(name));
-    complete(await run({ hosts: wiped, step: "reset" }));
+    complete(await run({ hosts: wiped, step: "reset --confirmed" }));
     state.change((exported) => withoutNodes(exported, cluster.name, judgement.gone));
     say(nextSteps(master.name, judgement));
     return 0;

@@ -34,7 +34,7 @@ export async function restore({ snapshot, from, agreed, say, ...place }: Restore
     const newer = await replaceData(cluster, plan, say);
     const workers = cluster.workers.filter(({ name }) => newer.includes(name));
     const joining = [...plan.others, ...workers].map(({ name }) => name);
-    for (const [name, outcome] of await runStep({ hosts: workers, step: "reset", say })) {
+    for (const [name, outcome] of await runStep({ hosts: workers, step: "reset --confirmed", say })) {
         if ("failed" in outcome) {
             say(`${name} was not reset, so it cannot join again until you set 'reset: true' on it: ${outcome.failed}`);
         }
@@ -67,7 +67,7 @@ async function replaceData(
     const settings = { UNFINISHED: valueIn(staged, "unfinished"), KEYS: valueIn(staged, "keys") };
     await run(master, "keep-settings", settings);
     const reset = others.filter((host) => !unreachable.includes(host.name));
-    complete(await runStep({ hosts: reset, step: "reset", say }));
+    complete(await runStep({ hosts: reset, step: "reset --confirmed", say }));
     if (master !== member) {
         await run(master, "stop-control-plane");
     }

@@ -12,6 +12,18 @@ interface Resource {
     deletedWith?: string;
 }
 
+/** Endings of the names of a node's steps that are not in a component. */
+const stepsOfNode = [
+    "-host",
+    "-node",
+    "-hold",
+    "-join",
+    "-drain",
+    "-drain-hold",
+    "-store-snapshots",
+    "-store-snapshots-hold",
+];
+
 /**
  * Returns a stack's state in which these nodes have been neither prepared nor joined, and are no load balancers. The next
  * `pulumi up` prepares and joins those that are in the configuration, and runs nothing on the others.
@@ -39,7 +51,7 @@ export function withoutNodes(exported: string, cluster: string, names: string[])
                 if (urn.endsWith(`::${cluster}-encryption`)) {
                     return true;
                 }
-                return stepTypes.includes(type) && isOf(urn, ["-host", "-node", "-join", "-drain", "-store-snapshots"]);
+                return stepTypes.includes(type) && isOf(urn, stepsOfNode);
         }
     });
 }

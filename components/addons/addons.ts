@@ -11,7 +11,8 @@ import { type KubernetesObject, Manifest } from "./manifest";
 export interface AddonsArgs {
     plan: ClusterPlan;
     kubeconfig: pulumi.Input<string>;
-    /** The cluster: when it is deleted, everything in it is gone, too. */
+    /** When it is deleted, everything in the cluster is gone, too. */
+    wholeCluster: pulumi.Resource;
     initialized: pulumi.Resource;
     /** The step that gives the kubeconfig its rights. */
     granted: pulumi.Resource;
@@ -28,6 +29,8 @@ interface LabelledNode {
 
 /** Resources inside the cluster: its network and the labels of its nodes. */
 export class Addons extends pulumi.ComponentResource {
+    /** The objects of the pod network, if this program installs one. */
+    readonly podNetwork: pulumi.Output<Manifest>[];
     private madeProvider?: Provider;
 
     constructor(
@@ -36,7 +39,7 @@ export class Addons extends pulumi.ComponentResource {
         opts: pulumi.ComponentResourceOptions,
     ) {
         super("kubeadm:index:Addons", name, {}, opts);
-        this.network();
+        this.podNetwork = this.network();
         for (const node of args.nodes) {
             this.labels(node);
         }
@@ -58,18 +61,23 @@ export class Addons extends pulumi.ComponentResource {
         return this.madeProvider;
     }
 
-    private network(): void {
-        const { plan, initialized, prepared } = this.args;
+    private network(): pulumi.Output<Manifest>[] {
+        const { plan, wholeCluster, initialized, prepared } = this.args;
         const { cni, podSubnet } = plan.network;
         if (cni === "none") {
-            return;
+            return [];
         }
         const objects =
             cni === "flannel"
                 ? flannel({ podSubnet, pluginOnHosts: plan.packages.source === "bundle" })
                 : readManifest(cni.manifest);
-        const options = { parent: this, provider: this.provider, after: prepared, deletedWith: initialized };
-        pulumi.output(objects).apply((known) => new Manifest(`${this.name}-network`, known, options));
+        const options = {
+            parent: this,
+            provider: this.provider,
+            after: [initialized, ...prepared],
+            deletedWith: wholeCluster,
+        };
+        return [pulumi.output(objects).apply((known) => new Manifest(`${this.name}-network`, known, options))];
     }
 
     /** Patches the labels and does not replace them, so that labels from others stay. */

@@ -31,11 +31,14 @@ import { requireEtcdClientKey } from "../pki/etcdClient";
 import { Pki } from "../pki/pki";
 import { clusterType } from "../pulumi/clusterTypes";
 import { keepSecretsOutOfDebugLog } from "../pulumi/debugLog";
+import { throwWithFixedMessage } from "../pulumi/fixedMessage";
 import { followRename } from "../pulumi/followRename";
 import { requirePlugin } from "../pulumi/requirePlugin";
 import { SshAccess } from "../ssh/sshAccess";
 import { Adoption } from "./adoption";
 import { ClusterInit } from "./clusterInit";
+import { checkedRecord } from "./clusterRecord";
+import { guardDeletion } from "./deletionGuard";
 import { encryptAgain } from "./encryptionRollout";
 import { knownAddresses, type LateClusterArgs } from "./lateAddresses";
 import { reportProgress } from "./progress";
@@ -96,7 +99,8 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         keepSecretsOutOfDebugLog();
         const { plan, access, etcdClientKey, s3SecretAccessKey } = planArgs(name, args);
         requirePlugin();
-        const transformations = [...(opts?.transformations ?? []), followRename];
+        const resources: pulumi.Resource[] = [];
+        const transformations = [...(opts?.transformations ?? []), followRename, collectInto(resources)];
         super(clusterType, name, {}, { ...opts, transformations });
         const child = { parent: this };
         for (const warning of plan.warnings) {
@@ -104,7 +108,11 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         }
 
         const init = new ClusterInit(name, plan, child);
-        const clusterId = init.id.result;
+        const wholeCluster = init.id;
+        const record = checkedRecord(this, resources, plan).catch(throwWithFixedMessage);
+        record.catch(() => {}); // the outputs report it, but may begin to wait for it later
+        // Every step needs the id, so none runs before this check.
+        const clusterId = init.id.result.apply((id) => record.then(() => id));
         const adoption = plan.adopted
             ? new Adoption(`${name}-adoption`, { cluster: name, clusterId, plan, access }, child)
             : undefined;
@@ -113,13 +121,13 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         const gates = new UpgradeGates(name, plan, this.kubeconfig, child);
         const repairs = watchHosts(name, plan, access, child);
         const encryption = encryptionKeys(name, plan, child);
-        const context = { cluster: name, clusterId, plan, access, pki, gates, repairs, encryption };
+        const context = { cluster: name, clusterId, wholeCluster, plan, access, pki, gates, repairs, encryption };
 
         // Prepare every host. Nothing here needs the cluster.
         const masters = plan.masters.map((host) => new Master({ ...context, host }, init.record, child));
         const workers = plan.workers.map((host) => new Worker({ ...context, host }, child));
         const loadBalancers = new LoadBalancers(
-            { ...context, first: init.backEndOf(masters), after: adoption?.inspected, wholeCluster: init.id },
+            { ...context, first: init.backEndOf(masters), after: adoption?.inspected },
             child,
         );
         const etcd =
@@ -219,6 +227,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
             {
                 plan,
                 kubeconfig: this.kubeconfig,
+                wholeCluster,
                 initialized,
                 granted,
                 prepared: masters.map(({ prepared }) => prepared),
@@ -229,7 +238,11 @@ export class KubeadmCluster extends pulumi.ComponentResource {
             },
             child,
         );
-        this.registerOutputs({ endpoint: this.endpoint, kubeconfig: this.kubeconfig });
+        const guarded = [...resources, ...this.addons.podNetwork];
+        guardDeletion({ ...context, on: on.host, resources: guarded, protect: plan.protect }, child);
+        // Settings that the masters have refused must not become the ones that later runs insist on.
+        const accepted = pulumi.all(mastersJoined.all.map(({ urn }) => urn)).apply(() => record);
+        this.registerOutputs({ endpoint: this.endpoint, kubeconfig: this.kubeconfig, record: accepted });
     }
 
     /**
@@ -251,6 +264,16 @@ export class KubeadmCluster extends pulumi.ComponentResource {
             .apply(([ends, clock]) => certificateWarnings(ends, certificates, clock, adopted).forEach(warn));
         pki.lastingEnds.apply((ends) => lastingCertificateWarnings(ends, certificates.warnBeforeDays).forEach(warn));
     }
+}
+
+/** Adds each resource below a component to the list, except for other components. */
+function collectInto(resources: pulumi.Resource[]): pulumi.ResourceTransformation {
+    return ({ resource }) => {
+        if (resource instanceof pulumi.CustomResource) {
+            resources.push(resource);
+        }
+        return undefined;
+    };
 }
 
 /** Creates the plan of the cluster and the access to its hosts. */

@@ -13,6 +13,7 @@ import type { Master } from "../nodes/master";
 import { encryptionFiles } from "../pki/encryptionKeys";
 import type { Pki } from "../pki/pki";
 import { foundingType } from "../pulumi/clusterTypes";
+import { irreplaceable } from "../pulumi/irreplaceable";
 import type { HostStep } from "../ssh/hostStep";
 
 export interface InitArgs {
@@ -44,7 +45,7 @@ export class ClusterInit extends pulumi.ComponentResource {
     ) {
         super(foundingType, `${cluster}-first-master`, {}, opts);
         const child = { parent: this };
-        this.id = new random.RandomUuid(`${cluster}-id`, {}, child);
+        this.id = irreplaceable("result", new random.RandomUuid(`${cluster}-id`, {}, child));
         const [first] = plan.masters.filter(({ adopt }) => adopt || !plan.adopted);
         this.initHost = new InitHost(
             `${cluster}-init-host`,

@@ -113,16 +113,18 @@ export class EtcdMember extends pulumi.ComponentResource {
     /**
      * Registers what runs when the host is removed from the configuration: it leaves etcd, then it is reset.
      * @param after members that leave later than this one, if several leave at once
-     * @param initialized etcd; when it is deleted as a whole, no member leaves
      */
-    leaveWhenDeleted(after: pulumi.Resource[], initialized: pulumi.Resource): HostStep {
+    leaveWhenDeleted(after: pulumi.Resource[]): HostStep {
         const child = { parent: this };
         const reset = this.host.lastStep("reset", [], { ...child, dependsOn: this.prepared });
-        return this.host.lastStep("leave-etcd", [], {
+        const leave = this.host.lastStep("leave-etcd", [], {
             ...child,
             dependsOn: [reset, ...after],
-            deletedWith: initialized,
+            deletedWith: this.args.wholeCluster,
+            deleteBeforeReplace: true, // the host refuses this delete, so it must not be left over
         });
+        this.host.hold("reset", { ...child, dependsOn: leave });
+        return leave;
     }
 
     /** containerd's configuration. An existing member applies it when it is updated. */

@@ -51,7 +51,7 @@ export class ExternalEtcd extends pulumi.ComponentResource {
         const initialized = this.startFirstMember(initHost, members, [...reconciled.all, ...mastersPrepared]);
         const removed = this.removeLostMembers(members[0], initialized);
         // Before the joins, so that a host whose join has failed leaves, too.
-        const leaves = oneAtATime(members, (member, earlier) => member.leaveWhenDeleted(earlier, initialized));
+        const leaves = oneAtATime(members, (member, earlier) => member.leaveWhenDeleted([initialized, ...earlier]));
         this.joined = oneAtATime(members, (member, earlier) =>
             member.join(members, [reconciled.on(member), leaves.on(member), ...removed, ...earlier]),
         );

@@ -4,6 +4,7 @@ import type { ClusterPlan } from "../../config/clusterPlan";
 import { ConfigError } from "../../config/validation/configError";
 import { ageKey } from "../hostFiles/ageKey";
 import { shellSettings } from "../hostFiles/hostSettings";
+import { irreplaceable } from "../pulumi/irreplaceable";
 import type { Host } from "../ssh/host";
 
 export interface SnapshotStoreArgs {
@@ -29,7 +30,7 @@ export function storeSnapshots(
     if (!s3) {
         return;
     }
-    const key = new random.RandomBytes(snapshotKeyName(cluster), { length: 32 }, opts);
+    const key = irreplaceable("base64", new random.RandomBytes(snapshotKeyName(cluster), { length: 32 }, opts));
     const files = pulumi.all([key.base64, secretAccessKey]).apply(([own, secret = ""]) => [
         {
             path: "/etc/kubeadm-ha/snapshot-store.conf.new",

@@ -19,8 +19,6 @@ export interface LoadBalancerArgs extends ClusterContext {
     first: pulumi.Output<BackEnd>;
     /** Steps before anything is installed. */
     after?: pulumi.Resource[];
-    /** Resource that is deleted only with the whole cluster. Then no load balancer hands the virtual IP address over. */
-    wholeCluster: pulumi.Resource;
 }
 
 /**
@@ -57,6 +55,7 @@ export class LoadBalancer extends pulumi.ComponentResource {
                 delete: "remove-load-balancer",
             },
         );
+        this.host.hold("remove-load-balancer", { parent: this, dependsOn: this.installed });
         const firstFiles = args.first.apply((backEnd) => [this.nginxFile([backEnd])]);
         // Follows the record of the master that initializes. Once masters have joined, the host ignores this step.
         const firstBackEnd = this.host.step("first-back-end", firstFiles, { parent: this, dependsOn: this.installed });

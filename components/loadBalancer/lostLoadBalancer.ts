@@ -16,7 +16,8 @@ export function keepLostLoadBalancer(
     const parent = new NodeComponent(loadBalancerType, `${cluster}-${host.name}`, opts);
     const others = [...loadBalancers, ...lostLoadBalancers].filter((other) => other !== host);
     const ofAddress = virtualIp ? [virtualIpResource(host), ...others.map((other) => peerResource(host, other))] : [];
-    for (const resource of [`${host.name}-install-load-balancer`, ...ofAddress]) {
+    const holds = [host.name, ...ofAddress].map((name) => `${name}-hold`);
+    for (const resource of [`${host.name}-install-load-balancer`, ...ofAddress, ...holds]) {
         keepWithoutCommands(`${cluster}-${resource}`, host.name, { parent });
     }
 }

@@ -11,6 +11,8 @@ export interface ClusterContext {
     /** Name of the cluster, with which the names of all resources begin. */
     cluster: string;
     clusterId: pulumi.Output<string>;
+    /** Resource that is deleted only with the whole cluster. Then no host leaves, or hands the virtual IP address over. */
+    wholeCluster: pulumi.Resource;
     plan: ClusterPlan;
     access: SshAccess;
     pki: Pki;

@@ -91,7 +91,7 @@ export abstract class ClusterNode {
      * Brings an existing node to the configured version and settings, and renews certificates that expire soon. When
      * the resource is deleted, the node leaves the cluster. Creating the resource does nothing, so it can exist before
      * the node does. So a new node waits for the masters that are being changed, but not for those that join.
-     * @param initialized the cluster; when it is deleted as a whole, no node leaves
+     * @param initialized the initialization of the cluster
      * @param after steps before this node is changed; if their nodes leave too, they leave after this one
      * @param more files for `maintain`, in addition to those that the node always gets
      */
@@ -108,8 +108,11 @@ export abstract class ClusterNode {
             lastFiles: [drainSettings(this.args.plan.drain)],
             update: maintain(this.args.plan.kubernetesVersion, this.settingsDigest()),
             dependsOn: [initialized, this.prepared, ...gates.behind(after)],
-            deletedWith: initialized,
+            deletedWith: this.args.wholeCluster,
+            // The host refuses this delete. A replacement would record pending changes as done, and not apply them.
+            deleteBeforeReplace: true,
         });
+        this.host.hold("reset", { parent: this.kind.parent, dependsOn: maintained });
         gates.after(this.config.name, maintained);
         return maintained;
     }

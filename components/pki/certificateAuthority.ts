@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
+import { irreplaceable } from "../pulumi/irreplaceable";
 
 /** Ten years, like kubeadm's own CAs. */
 export const caValidityHours = 10 * 365 * 24;
@@ -13,20 +14,26 @@ export class CertificateAuthority extends pulumi.ComponentResource {
 
     constructor(name: string, commonName: string, opts: pulumi.ComponentResourceOptions) {
         super("kubeadm:index:CertificateAuthority", name, {}, opts);
-        const key = new tls.PrivateKey(`${name}-key`, { algorithm: "ECDSA", ecdsaCurve: "P256" }, { parent: this });
-        const certificate = new tls.SelfSignedCert(
-            name,
-            {
-                privateKeyPem: key.privateKeyPem,
-                subject: { commonName },
-                dnsNames: [commonName],
-                isCaCertificate: true,
-                setSubjectKeyId: true,
-                validityPeriodHours: caValidityHours,
-                earlyRenewalHours: 0,
-                allowedUses: ["digital_signature", "key_encipherment", "cert_signing"],
-            },
-            { parent: this },
+        const key = irreplaceable(
+            "publicKeyPem",
+            new tls.PrivateKey(`${name}-key`, { algorithm: "ECDSA", ecdsaCurve: "P256" }, { parent: this }),
+        );
+        const certificate = irreplaceable(
+            "certPem",
+            new tls.SelfSignedCert(
+                name,
+                {
+                    privateKeyPem: key.privateKeyPem,
+                    subject: { commonName },
+                    dnsNames: [commonName],
+                    isCaCertificate: true,
+                    setSubjectKeyId: true,
+                    validityPeriodHours: caValidityHours,
+                    earlyRenewalHours: 0,
+                    allowedUses: ["digital_signature", "key_encipherment", "cert_signing"],
+                },
+                { parent: this },
+            ),
         );
         this.certificate = certificate.certPem;
         this.privateKey = pulumi.secret(key.privateKeyPem);

@@ -3,6 +3,7 @@ import * as random from "@pulumi/random";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import type { DeliveredFile } from "../hostFiles/delivery";
 import { encryptionConfiguration, keyOrder } from "../hostFiles/encryptionConfiguration";
+import { irreplaceable } from "../pulumi/irreplaceable";
 
 /** Makes the keys that encrypt data in etcd. Returns the API servers' file with them, a secret; undefined without encryption. */
 export function encryptionKeys(
@@ -16,7 +17,7 @@ export function encryptionKeys(
     const generations = keyOrder(encryption).filter((generation) => generation > 0);
     const made = generations.map((generation) => {
         const name = `${cluster}-encryption-key${generation > 1 ? `-${generation}` : ""}`;
-        return new random.RandomBytes(name, { length: 32 }, opts).base64;
+        return irreplaceable("base64", new random.RandomBytes(name, { length: 32 }, opts)).base64;
     });
     return pulumi.secret(
         pulumi

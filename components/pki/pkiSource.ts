@@ -7,6 +7,7 @@ import type { ClusterPlan } from "../../config/clusterPlan";
 import type { ExternalCaConfig } from "../../config/schema/cluster";
 import { validityHours } from "../../config/validation/certificateValidity";
 import { undeliver } from "../hostFiles/delivery";
+import { irreplaceable } from "../pulumi/irreplaceable";
 import type { Host } from "../ssh/host";
 import { CertificateAuthority } from "./certificateAuthority";
 import { CertificateSigner } from "./certificateSigner";
@@ -77,7 +78,7 @@ export function madePki(
 }
 
 function tokenKey(name: string, opts: pulumi.CustomResourceOptions): TokenKey {
-    const key = new tls.PrivateKey(name, { algorithm: "RSA", rsaBits: 2048 }, opts);
+    const key = irreplaceable("publicKeyPem", new tls.PrivateKey(name, { algorithm: "RSA", rsaBits: 2048 }, opts));
     return { privateKey: key.privateKeyPem, publicKey: key.publicKeyPem, trusted: key.publicKeyPem };
 }
 

@@ -2,6 +2,7 @@ import { createDecipheriv, pbkdf2Sync } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import type { DeliveredFile } from "../hostFiles/delivery";
+import { irreplaceable } from "../pulumi/irreplaceable";
 import { lastLine } from "../ssh/lastLine";
 
 /** Path of the password on the host, in memory. It exists while the step runs. */
@@ -15,7 +16,10 @@ export class Seal {
     private readonly password: pulumi.Output<string>;
 
     constructor(name: string, opts: pulumi.CustomResourceOptions) {
-        this.password = new random.RandomPassword(name, { length: 48, special: false }, opts).result;
+        this.password = irreplaceable(
+            "result",
+            new random.RandomPassword(name, { length: 48, special: false }, opts),
+        ).result;
     }
 
     /** The password as a file for the host, a secret. */

@@ -1,4 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
+import { MockMonitor } from "@pulumi/pulumi/runtime/mocks";
+import { getMonitor } from "@pulumi/pulumi/runtime/settings";
 import { keepSecretsOutOfDebugLog } from "./debugLog";
 
 /**
@@ -6,8 +8,23 @@ import { keepSecretsOutOfDebugLog } from "./debugLog";
  * StackReference would be a resource in every plan.
  */
 export async function lastOutputs(): Promise<Record<string, unknown>> {
+    return readOwnStack("readStackOutputs", "name");
+}
+
+/** By URN. */
+export type ResourceOutputs = Record<string, { outputs?: Record<string, unknown> } | undefined>;
+
+/** The outputs of each resource in the state. Source: Pulumi's pkg/resource/deploy/builtins.go */
+export async function lastResourceOutputs(): Promise<ResourceOutputs> {
+    if (getMonitor() instanceof MockMonitor) {
+        return {}; // unit tests have no state, and their mocks do not expect this call
+    }
+    return (await readOwnStack("readStackResourceOutputs", "stackName")) as ResourceOutputs;
+}
+
+async function readOwnStack(call: string, argument: string): Promise<Record<string, unknown>> {
     keepSecretsOutOfDebugLog();
     const name = `${pulumi.getOrganization()}/${pulumi.getProject()}/${pulumi.getStack()}`;
-    const { outputs } = await pulumi.runtime.invoke("pulumi:pulumi:readStackOutputs", { name });
+    const { outputs } = await pulumi.runtime.invoke(`pulumi:pulumi:${call}`, { [argument]: name });
     return outputs ?? {};
 }

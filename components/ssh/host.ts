@@ -91,7 +91,31 @@ export class Host {
     stepNamed(resource: string, step: string, files: pulumi.Input<DeliveredFile[]>, opts: StepOptions): HostStep {
         const { delete: last, deletesFailed, ...options } = opts;
         const commands = this.repeatable(this.run(step), this.stdinOf(files), last);
-        return this.command(resource, { ...commands, deletesFailed }, options);
+        const done = this.command(resource, { ...commands, deletesFailed }, options);
+        if (last) {
+            const { parent, deletedWith, retainOnDelete } = options;
+            this.hold(last, { parent, deletedWith, retainOnDelete, dependsOn: done }, `${resource}-hold`);
+        }
+        return done;
+    }
+
+    /**
+     * Keeps the host from running a delete for as long as the program registers this resource (hosts/lib/core/hold.sh).
+     * @param last the delete's step
+     * @param opts `dependsOn` has the resource with that delete, so that Pulumi releases the hold first
+     * @param resource full name. Default: that of the hold for the whole host
+     */
+    hold(last: string, opts: pulumi.CustomResourceOptions, resource = this.resourceName("hold")): HostStep {
+        const subject = `${this.name} ${last}`;
+        const commands = this.repeatable(this.run(`hold ${subject}`), this.stdinOf([]), `release ${subject}`);
+        // A replaced hold is in force again before Pulumi deletes the other replaced resources, at the end of the run.
+        return this.command(resource, { ...commands, deletesFailed: true }, { ...opts, deleteBeforeReplace: true });
+    }
+
+    /** Runs a step when its resource is deleted, and at no other time. `resource` is the full name. */
+    onDelete(resource: string, step: string, opts: pulumi.CustomResourceOptions): HostStep {
+        const stdin = this.stdinOf([]);
+        return this.command(resource, { stdin, delete: this.run(step), lastStdin: stdin }, opts);
     }
 
     /** A command that runs again whenever its stdin changes. @param last step that undoes it */

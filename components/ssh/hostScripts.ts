@@ -10,7 +10,7 @@ const folder = join(__dirname, "..", "..", "hosts");
 const installed = "/usr/local/lib/kubeadm-ha";
 
 /** Steps that run on a worker. */
-const workerSteps = ["drain", "join", "leave", "maintain", "prepare", "reset", "uncordon"];
+const workerSteps = ["drain", "hold", "join", "leave", "maintain", "prepare", "release", "reset", "uncordon"];
 
 const archives = new Map<string, Promise<string>>();
 
@@ -30,10 +30,11 @@ export function hostScripts(names: string[]): Promise<string> {
 /**
  * Shell command that unpacks the scripts, stdin's first line, into a folder on the host. It replaces each file
  * atomically, because another step may read the scripts at the same time.
+ * @param around adds commands that run in the folder, under the same lock
  */
-export function unpackInto(folder: string): string {
+export function unpackInto(folder: string, around = (unpack: string): string => unpack): string {
     const unpack = 'rm -rf new && mkdir new && echo "$s" | base64 -d | tar -xzC new && cp -rlf new/. . && rm -r new';
-    return `read -r s && mkdir -p ${folder} && (cd ${folder} && flock 9 && ${unpack}) 9<${folder}`;
+    return `read -r s && mkdir -p ${folder} && (cd ${folder} && flock 9 && ${around(unpack)}) 9<${folder}`;
 }
 
 /** Shell command that runs a step with the scripts that the host has. */
@@ -43,7 +44,9 @@ export function runStep(step: string): string {
 
 /** Shell command that unpacks the scripts, stdin's first line, and runs a step with them. */
 export function unpackAndRun(step: string): string {
-    return `sh -c '${unpackInto(installed)} && exec ${runStep(step)}'`;
+    // The scripts may be immutable (hosts/lib/core/immutable-scripts.sh). keepalived runs one of them as the user nobody.
+    const around = (unpack: string): string => `{ chattr -R -i . 2>/dev/null; ${unpack}; } && chmod -R a+rX .`;
+    return `sh -c '${unpackInto(installed, around)} && exec ${runStep(step)}'`;
 }
 
 /**

@@ -89,7 +89,6 @@ $unit_settings
 WantedBy=kubeadm-ha-load-balancer.service
 UNIT
 
-chmod -R a+rX "$(dirname "$STEP_LIB")" # keepalived runs its check as the user nobody, and root may have a strict umask
 keep_from_needrestart
 run systemctl daemon-reload
 run systemctl enable kubeadm-ha-load-balancer kubeadm-ha-health-check

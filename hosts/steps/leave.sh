@@ -91,4 +91,5 @@ run kube --request-timeout=30s delete node "$NODE_NAME" --ignore-not-found || di
 give_up_way_back
 # If the host is not reset afterwards, kubelet would create the Node again at the next boot.
 run systemctl disable --now kubelet || true
+mark_nothing_to_retain
 say "has left the cluster"

@@ -1,6 +1,7 @@
 # remove-load-balancer: stops the services and removes their files; nginx stays installed.
 set -euo pipefail
 . "$STEP_LIB/core/cluster-id.sh"
+. "$STEP_LIB/core/hold.sh"
 . "$STEP_LIB/core/say.sh"
 
 # Stops the health check first, because it would start nginx again. keepalived runs only if the whole cluster is deleted:
@@ -12,5 +13,6 @@ done
 rm -f /etc/needrestart/conf.d/kubeadm-ha.conf /etc/kubeadm-ha/{nginx,keepalived}.conf /run/kubeadm-ha-load-balancer.conf /run/kubeadm-ha/reload-due /var/lib/kubeadm-ha/roster /var/lib/kubeadm-ha/roster.ca
 run systemctl daemon-reload
 rm -rf /var/lib/kubeadm-ha/serves-joined-masters /etc/kubeadm-ha/virtual-ip-peers
+drop_holds
 drop_cluster_id
 say "is no longer a load balancer"

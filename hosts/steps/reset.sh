@@ -2,12 +2,20 @@
 # Source: https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-reset/
 set -euo pipefail
 . "$STEP_LIB/core/cluster-id.sh"
+. "$STEP_LIB/core/hold.sh"
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/etcd/snapshot-timer.sh"
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/node.sh"
 . "$STEP_LIB/node/shutdown.sh"
+
+# A copy of the data is consistent only if etcd does not write.
+stop_etcd() {
+  run systemctl stop kubelet || true
+  wake_runtime
+  remove_control_plane_pods
+}
 
 # The state of an earlier version has no cluster id, but has the cluster's CA.
 if [[ ${STEP_FIRST_LINE:-} == '#file '* ]] && receive_file && is_of_other_cluster; then
@@ -19,6 +27,7 @@ if is_foreign; then
   say "is a node that this program has neither created nor adopted, and stays in its cluster"
 else
   say "is reset"
+  if has_data_to_retain; then stop_etcd; fi
   # A host that leaves a cluster has left etcd already (step leave). If the whole cluster is deleted, members must not
   # wait for one another: kubeadm would need a quorum that no longer exists.
   reset_node --skip-phases=remove-etcd-member
@@ -26,4 +35,5 @@ fi
 end_together_again
 unschedule_snapshots
 rm -f /etc/kubeadm-ha/snapshot-store.conf{,.new}
+drop_holds
 drop_cluster_id

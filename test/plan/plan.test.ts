@@ -84,7 +84,9 @@ describe("planned changes", function () {
             const planned = cluster.stack.plan().filter(({ operation }) => operation !== "update");
             assert.deepEqual(
                 planned.map(({ operation, name }) => `${operation} ${name}`).sort(), // they do not depend on each other
-                ["create plan-id", "create plan-init-host"],
+                ["deletion-guard", "id", "init-host", "lb-hold", "m1-hold", "m2-hold", "m3-hold", "w1-hold"].map(
+                    (name) => `create plan-${name}`,
+                ),
             );
             cluster.stack.upOrThrow();
             assert.deepEqual(cluster.stack.plan(), []);
@@ -102,7 +104,11 @@ describe("planned changes", function () {
             const options = ["--target", urn, "--target-dependents", "--preview-only"];
             const { output } = cluster.stack.pulumi(["destroy", ...options, "--non-interactive", "--color", "never"]);
             const deleted = [...output.matchAll(/^ +- +\S+:\S+ (\S+) delete/gm)].map(([, name]) => name);
-            assert.deepEqual([...new Set(deleted)].sort(), ["plan-w1-host", "plan-w1-join", "plan-w1-node"], output);
+            assert.deepEqual(
+                [...new Set(deleted)].sort(),
+                ["plan-deletion-guard", "plan-w1-hold", "plan-w1-host", "plan-w1-join", "plan-w1-node"],
+                output,
+            );
         });
 
         it("grows to five masters with changes only to new hosts and the load balancer", () => {

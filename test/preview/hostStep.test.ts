@@ -2,6 +2,7 @@ import { strict as assert } from "node:assert";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { hostStepType } from "../../components/pulumi/pluginTypes";
+import { withoutResources } from "../support/engine/earlierState";
 import { StandInCluster } from "../support/engine/standInCluster";
 
 /** Resource in the JSON of `pulumi stack export`. */
@@ -34,22 +35,22 @@ describe("steps of this project's plugin (package/hostStep.ts)", function () {
     it("need less than 15 KB of state for a worker, which has no certificate and no scripts", () => {
         cluster.stack.upOrThrow();
         const steps = stepsOfWorker(cluster.stack.export());
-        assert.equal(steps.length, 3);
+        assert.equal(steps.length, 4);
         const size = steps.reduce((sum, step) => sum + JSON.stringify(step).length, 0);
         assert.ok(size < 15_000, `${size} bytes`);
-        const [host, join, node] = stepsOfWorker(cluster.stack.export("--show-secrets")).map((one) =>
+        const [hold, host, join, node] = stepsOfWorker(cluster.stack.export("--show-secrets")).map((one) =>
             JSON.stringify(one),
         );
-        assert.doesNotMatch(host + join + node, /CERTIFICATE|client-key|#!/);
+        assert.doesNotMatch(hold + host + join + node, /CERTIFICATE|client-key|#!/);
         assert.doesNotMatch(join, /PRIVATE KEY/);
     });
 
-    it("need two connections for a new worker, and none for a new login key", () => {
+    it("need three connections for a new worker, and none for a new login key", () => {
         const before = cluster.hosts.connections();
         cluster.configure(cluster.config({}, undefined, ["w1", "w2"]));
         cluster.stack.upOrThrow("--target", "**w2-**", "--target-dependents");
-        assert.equal(cluster.hosts.connections() - before, 2);
-        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.22"), ["prepare", "join"]);
+        assert.equal(cluster.hosts.connections() - before, 3);
+        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.22").sort(), ["hold", "join", "prepare"]);
 
         const earlier = cluster.hosts.stepsOn(address);
         const ssh = { port: cluster.hosts.port, privateKeyFile: cluster.hosts.privateKeyFile("next") };
@@ -64,7 +65,7 @@ describe("steps of this project's plugin (package/hostStep.ts)", function () {
         const [w1, w2] = workers;
         cluster.configure({ ...rest, workers: [{ ...w1, host: "127.0.0.29" }, w2] });
         cluster.stack.upOrThrow();
-        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.29"), ["prepare", "maintain"]);
+        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.29"), ["prepare", "maintain", "hold"]);
     });
 
     it("run again on a worker with a new host key, which may have been reinstalled", () => {
@@ -72,7 +73,7 @@ describe("steps of this project's plugin (package/hostStep.ts)", function () {
         const before = cluster.hosts.stepsOn(address).length;
         cluster.configure({ ...rest, workers: [{ ...workers[0], hostKey: cluster.hosts.otherHostKey }, workers[1]] });
         cluster.stack.upOrThrow();
-        assert.deepEqual(cluster.hosts.stepsOn(address).slice(before), ["prepare", "maintain"]);
+        assert.deepEqual(cluster.hosts.stepsOn(address).slice(before), ["prepare", "maintain", "hold"]);
     });
 
     it("run again after a failure, also if the change is taken back", () => {
@@ -107,7 +108,7 @@ describe("steps of this project's plugin (package/hostStep.ts)", function () {
     it("leave the cluster and reset the host if the worker is removed", () => {
         cluster.configure(cluster.config({}, undefined, ["w1"]));
         cluster.stack.upOrThrow();
-        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.22").slice(-2), ["leave", "reset"]);
+        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.22").slice(-3), ["release", "leave", "reset"]);
     });
 
     it("name the host and the reason if it cannot be reached", () => {
@@ -119,6 +120,7 @@ describe("steps of this project's plugin (package/hostStep.ts)", function () {
     });
 
     it("say how to remove a worker that does not come back", () => {
+        cluster.stack.import(withoutResources(cluster.stack.export(), /-deletion-guard$/));
         const target = ["--target", "**workers-w1-node", "--target-dependents"];
         const options = ["--yes", "--skip-preview", "--non-interactive", "--color", "never"];
         assert.match(

@@ -36,7 +36,7 @@ for (const version of releases) {
 
         it("neither joins nor removes a worker, and plans no further changes", () => {
             cluster.stack.upOrThrow();
-            assert.deepEqual(cluster.hosts.stepsOn("127.0.0.21"), stepsOnWorker[version] ?? ["prepare"]);
+            assert.deepEqual(cluster.hosts.stepsOn("127.0.0.21"), [...(stepsOnWorker[version] ?? ["prepare"]), "hold"]);
             assert.deepEqual(cluster.stack.plan(), []);
         });
     });

@@ -35,10 +35,13 @@ read_first_line() {
 }
 
 # Prints the role that this step works on: a node of one cluster may be the load balancer of another.
-cluster_id_role() {
-  case $STEP_NAME in
+cluster_id_role() { role_of_step "${HELD_STEP:-$STEP_NAME}"; }
+
+role_of_step() {
+  case $1 in
     install-load-balancer | first-back-end | departures | back-ends | remove-load-balancer) echo load-balancer ;;
     virtual-ip | leave-virtual-ip | add-peer | remove-peer) echo load-balancer ;;
+    survey) if grep -qsxF "${CLUSTER_ID:-}" "$cluster_id_folder/load-balancer"; then echo load-balancer; else echo node; fi ;; # it runs on both
     *) echo node ;;
   esac
 }
@@ -51,7 +54,7 @@ carries_other_cluster_id() { [ -n "${CLUSTER_ID:-}" ] && [ -n "$(carried_cluster
 # left on it.
 leaves_other_cluster_alone() {
   case $STEP_NAME in
-    leave | leave-etcd | reset | remove-load-balancer | leave-virtual-ip | remove-peer) carries_other_cluster_id ;;
+    leave | leave-etcd | reset | remove-load-balancer | leave-virtual-ip | remove-peer | release) carries_other_cluster_id ;;
     *) return 1 ;;
   esac
 }
@@ -60,7 +63,7 @@ refuse_other_cluster_id() {
   local way="set 'reset: true' on it"
   if [ "$(cluster_id_role)" != node ]; then way="run '/usr/local/lib/kubeadm-ha/step remove-load-balancer </dev/null' on it"; fi
   ! carries_other_cluster_id || die "this host belongs to another cluster of kubeadm-ha (its cluster id is $(carried_cluster_id), this cluster's is $CLUSTER_ID)" \
-    "check the host's address; if it is right and Pulumi's state was restored from an older backup, remove $cluster_id_folder/$(cluster_id_role) on it; if the other cluster no longer exists, $way"
+    "check the host's address; if you have renamed the component or the project, undo that or add an alias; if Pulumi's state was restored from a backup without the id, remove $cluster_id_folder/$(cluster_id_role) on it; if the other cluster no longer exists, $way"
 }
 
 # refuse_other_load_balancer CA: compares the CAs. A load balancer of version 0.1.0 has its cluster's CA, but no cluster

@@ -8,13 +8,15 @@ readonly lib_node=1
 . "$STEP_LIB/node/foreign-files.sh"
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/packet-rules.sh"
+. "$STEP_LIB/node/retained-data.sh"
 
 # Exists while the configuration says `drained`.
 readonly drained_marker=/var/lib/kubeadm-ha/drained
 # Exists if the step `leave` has cordoned the node, and not the user.
 readonly leave_cordon_marker=/var/lib/kubeadm-ha/cordoned-to-leave
 
-api_server_ready() { answers https://127.0.0.1:6443/readyz || answers "https://[::1]:6443/readyz"; }
+# api_server_ready [SECONDS]
+api_server_ready() { answers https://127.0.0.1:6443/readyz "$@" || answers "https://[::1]:6443/readyz" "$@"; }
 
 kubelet_healthy() { answers http://127.0.0.1:10248/healthz; }
 
@@ -48,7 +50,7 @@ restrict_files() {
 
 start_stopped_kubelet() { systemctl --quiet is-active kubelet || run systemctl start kubelet || true; }
 
-answers() { curl --silent --insecure --max-time 2 --output /dev/null --fail "$1"; }
+answers() { curl --silent --insecure --max-time "${2:-2}" --output /dev/null --fail "$1"; }
 
 # Resets this host: only packages and runtime stay. Its etcd member is removed from the cluster if the cluster answers.
 clear_node() {
@@ -60,6 +62,7 @@ clear_node() {
 reset_node() {
   wake_runtime
   note_own_data
+  retain_data
   keep_foreign_files
   run kubeadm reset --force "$@" || log_line "kubeadm reset failed; continues without it"
   remove_node_files
@@ -76,6 +79,7 @@ remove_node_files() {
     /etc/systemd/system/kubelet.service.d/20-kubeadm-ha-etcd.conf
   run systemctl daemon-reload || true
   remove_markers
+  rm -f "$nothing_to_retain"
   remove_pod_links
   clear_packet_rules
 }

@@ -32,7 +32,10 @@ export function leftByVersion010(exported: string): string {
         source.inputs = { ...source.inputs, create: "read-pki", stdin: "" };
         source.outputs = { ...source.outputs, create: "read-pki", stdin: "", stdout: source.outputs?.stdin };
     }
-    return withoutResources(JSON.stringify(state), /-(init-host|id|pki-source-read)$/);
+    for (const { outputs } of state.deployment.resources) {
+        delete outputs?.record;
+    }
+    return withoutResources(JSON.stringify(state), /-(init-host|id|hold|deletion-guard|pki-source-read)$/);
 }
 
 /** Turns every HostStep into a `remote.Command` with other inputs. So each step has changed. */
@@ -77,6 +80,6 @@ export function withoutResources(exported: string, names: RegExp): string {
             delete resource.deletedWith;
         }
     }
-    state.deployment.resources = resources.filter((resource) => !names.test(nameOf(resource)));
+    state.deployment.resources = resources.filter((resource) => !resource.id || !names.test(nameOf(resource)));
     return JSON.stringify(state);
 }

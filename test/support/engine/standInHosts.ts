@@ -68,6 +68,11 @@ export class StandInHosts {
         }
     }
 
+    /** Runs this shell command in place of every command on every host. */
+    runWith(command: string): void {
+        writeFileSync(join(this.folder, "instead"), command);
+    }
+
     /** Number of logins so far. */
     connections(): number {
         return readFileSync(join(this.folder, "log"), "utf8").split("Accepted publickey").length - 1;
@@ -116,6 +121,6 @@ PermitRootLogin prohibit-password
 MaxStartups 200
 # Otherwise bash would read the user's .bashrc for each command.
 SetEnv SHLVL=1
-ForceCommand case $SSH_ORIGINAL_COMMAND in *read-pki) bash ${standInPki} ${adopted} ;; *) cat > /dev/null; set -- $SSH_CONNECTION; echo "$3 $SSH_ORIGINAL_COMMAND" >> ${folder}/commands; cat ${folder}/$3 2> /dev/null; [ ! -e ${folder}/$3.fails ] ;; esac
+ForceCommand [ ! -e ${folder}/instead ] || exec sh ${folder}/instead; case $SSH_ORIGINAL_COMMAND in *read-pki) bash ${standInPki} ${adopted} ;; *) cat > /dev/null; set -- $SSH_CONNECTION; echo "$3 $SSH_ORIGINAL_COMMAND" >> ${folder}/commands; cat ${folder}/$3 2> /dev/null; [ ! -e ${folder}/$3.fails ] ;; esac
 `;
 }

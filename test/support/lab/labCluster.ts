@@ -232,7 +232,7 @@ export class LabCluster {
     async leaveAsVersion010(): Promise<void> {
         this.stack.import(leftByVersion010(this.stack.export("--show-secrets")));
         for (const host of this.hostsOn()) {
-            await this.lab.ssh(host, "rm -rf /var/lib/kubeadm-ha/cluster-id /var/lib/kubeadm-ha/serves-joined-masters");
+            await this.lab.ssh(host, "cd /var/lib/kubeadm-ha && rm -rf cluster-id holds serves-joined-masters; true");
         }
     }
 

@@ -24,10 +24,10 @@ export function assertConsistsOf(cluster: Cluster, members: string[], nodes: str
     }
 }
 
-/** Checks that the host has no key, data, marker or pod of a cluster. */
+/** Checks that the host has no key, data, marker or pod of a cluster, except for its retained copy. */
 export function assertWiped(cluster: Cluster, host: string): void {
     const ofCluster =
-        /\/etc\/kubernetes\/(pki\/|manifests\/(etcd|kube-)|.*\.conf)|\/var\/lib\/(etcd\/member|kubelet\/|kubeadm-ha\/(?!bundle-|settings|foreign-files$))/;
+        /\/etc\/kubernetes\/(pki\/|manifests\/(etcd|kube-)|.*\.conf)|\/var\/lib\/(etcd\/member|kubelet\/|kubeadm-ha\/(?!bundle-|settings|retained|foreign-files$))/;
     const files = [...cluster.save([host])[host]].filter(([, { kind }]) => kind !== "folder").map(([path]) => path);
     const pods = cluster.list("pods").filter((pod) => pod.startsWith(`${host}.`));
     assert.deepEqual([...files.filter((path) => ofCluster.test(path) && !path.endsWith(".tmp")), ...pods], []);

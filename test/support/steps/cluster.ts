@@ -16,7 +16,7 @@ import type { Step } from "./steps";
 export type State = Record<string, FileTree>;
 
 /** Files that each step writes for itself: its input, its lock, and the record for `npm run status`. */
-const bookkeeping = /^\w+\/(run\/kubeadm-ha|var\/lib\/kubeadm-ha\/settings)/;
+const bookkeeping = /^\w+\/(run\/kubeadm-ha|scripts\/new|var\/lib\/kubeadm-ha\/settings)/;
 
 /** Hosts on which the real hosts/step runs against stand-ins. standIns/cluster.sh describes what is simulated. */
 export class Cluster {

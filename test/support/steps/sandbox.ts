@@ -24,7 +24,18 @@ const tools =
     `awk base64 basename bash cat chmod cksum cmp comm cp cut date diff dirname du find flock grep head install join
     ln md5sum mkdir mv paste readlink rm rmdir sed sha256sum sort stat tail tar tee touch tr wc xargs`.split(/\s+/);
 /** Programs whose effect is not simulated, and whose output no step reads. */
-const withoutEffect = ["conntrack", "ip", "iptables", "journalctl", "modprobe", "renice", "socat", "sync", "sysctl"];
+const withoutEffect = [
+    "chattr",
+    "conntrack",
+    "ip",
+    "iptables",
+    "journalctl",
+    "modprobe",
+    "renice",
+    "socat",
+    "sync",
+    "sysctl",
+];
 const ofSystem = ["connect", "curl", "df", "hostname", "nft", "nproc", "openssl", "ps", "settle", "ss", "systemctl"];
 /** Stand-ins that a host has only after `prepare` has installed them. */
 const ofBundle = ["containerd", "crictl", "ctr", "kubeadm", "kubectl", "kubelet"];

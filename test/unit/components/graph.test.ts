@@ -20,8 +20,8 @@ function isSecret(value: unknown): boolean {
 describe("resource graph", () => {
     it("names the resource of each step after the cluster, the host and the step", async () => {
         const names = commandsOf(await register(["c", smallCluster()])).map(({ name }) => name);
-        const node = (host: string) => ["host", "join", "node"].map((step) => `c-${host}-${step}`);
-        const balancer = ["install-load-balancer", "first-back-end", "departures", "back-ends"].map(
+        const node = (host: string) => ["hold", "host", "join", "node"].map((step) => `c-${host}-${step}`);
+        const balancer = ["hold", "install-load-balancer", "first-back-end", "departures", "back-ends"].map(
             (step) => `c-lb-${step}`,
         );
         const stages = ["m1", "m2", "m3"].map((host) => `c-${host}-stage`);
@@ -31,14 +31,20 @@ describe("resource graph", () => {
             ...balancer,
             "c-first-master-found",
             "c-access",
+            "c-deletion-guard",
             "c-kubeadm-addons",
         ];
         assert.deepEqual(names.sort(), expected.sort());
     });
 
-    it("has three resources for a worker, and none for the identity of a node", async () => {
+    it("has four resources for a worker, and none for the identity of a node", async () => {
         const names = (await register(["c", smallCluster()])).map(({ name }) => name);
-        assert.deepEqual(names.filter((name) => name.includes("w1")).sort(), ["c-w1-host", "c-w1-join", "c-w1-node"]);
+        assert.deepEqual(names.filter((name) => name.includes("w1")).sort(), [
+            "c-w1-hold",
+            "c-w1-host",
+            "c-w1-join",
+            "c-w1-node",
+        ]);
         assert.deepEqual(
             names.filter((name) => /^c-pki-(m1|observer)/.test(name)),
             [],
@@ -149,7 +155,7 @@ describe("resource graph", () => {
         const masters = [{ ...m1, ssh: { user: "ops" } }, ...others];
         for (const { name, inputs } of commandsOf(await register(["c", smallCluster({ masters })]))) {
             assert.match(reveal(inputs.connection), new RegExp(hostKey.slice(0, 40)), name);
-            const asOps = /m1|first-master|kubeadm-addons|access/.test(name);
+            const asOps = /m1|first-master|kubeadm-addons|access|deletion-guard/.test(name);
             for (const command of [inputs.create, inputs.update, inputs.delete].filter(Boolean)) {
                 // Steps that run once need no root rights later, because their update runs no step.
                 assert.equal(command.startsWith("sudo -n "), asOps && command.includes("/step "), name);
@@ -227,9 +233,12 @@ describe("resource graph", () => {
         const commands = commandsOf(await register(["c", pairCluster({ loadBalancers: lost })]));
         const ofLost = commands.filter(({ name }) => name.startsWith("c-lb1-"));
         assert.deepEqual(ofLost.map(({ name }) => name).sort(), [
+            "c-lb1-hold",
             "c-lb1-install-load-balancer",
             "c-lb1-peer-192.0.2.10",
+            "c-lb1-peer-192.0.2.10-hold",
             "c-lb1-virtual-ip-192.0.2.9",
+            "c-lb1-virtual-ip-192.0.2.9-hold",
         ]);
         assert.ok(ofLost.every(({ inputs }) => !inputs.create && !inputs.update && !inputs.delete));
         assert.ok(commands.some(({ name }) => name === "c-lb2-peer-192.0.2.9"));

@@ -39,7 +39,9 @@ describe("scripts for a host", () => {
         const steps = workerScripts("bundle").filter((name) => name.startsWith("steps/"));
         assert.deepEqual(
             steps,
-            ["drain", "join", "leave", "maintain", "prepare", "reset", "uncordon"].map((step) => `steps/${step}.sh`),
+            ["drain", "hold", "join", "leave", "maintain", "prepare", "release", "reset", "uncordon"].map(
+                (step) => `steps/${step}.sh`,
+            ),
         );
     });
 

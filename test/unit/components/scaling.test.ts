@@ -6,7 +6,8 @@ const hosts = (prefix: string, first: number) =>
     [1, 2, 3, 4, 5].map((number) => ({ name: `${prefix}${number}`, host: `192.0.2.${first + number}`, hostKey }));
 const masters = hosts("m", 10);
 const members = hosts("e", 30);
-const resourcesOfMaster = (name: string) => ["", "-host", "-join", "-node", "-stage"].map((end) => `c-${name}${end}`);
+const resourcesOfMaster = (name: string) =>
+    ["", "-hold", "-host", "-join", "-node", "-stage"].map((end) => `c-${name}${end}`);
 
 describe("components on Pulumi's mocks", () => {
     let three: Registered[];

@@ -1,0 +1,8 @@
+/**
+ * Throws the error with a message that cannot change. The SDK would put "error serializing property" before it once for each
+ * input that waits for the failed value.
+ */
+export function throwWithFixedMessage(error: Error): never {
+    const { message } = error;
+    throw Object.defineProperty(error, "message", { get: () => message, set: () => {} });
+}

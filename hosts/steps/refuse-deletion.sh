@@ -1,0 +1,6 @@
+# refuse-deletion: always fails. Pulumi runs it first if it deletes a part of the cluster (components/cluster/deletionGuard.ts).
+set -euo pipefail
+. "$STEP_LIB/core/say.sh"
+
+die "this command would delete parts of a cluster that the configuration still has" \
+  "to remove a host, delete its entry and run 'pulumi up'; to delete the cluster, run 'pulumi destroy' without --target; otherwise run 'pulumi up' without --replace, with kubeadm-ha 0.3.0 or newer, after 'pulumi state untaint' if this resource is tainted"

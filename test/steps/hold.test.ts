@@ -1,0 +1,128 @@
+import { strict as assert } from "node:assert";
+import { readdirSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { assertConsistsOf, assertRefused, assertWiped } from "../support/steps/checks";
+import { stacked } from "../support/steps/configs";
+import { describeChange } from "../support/steps/describeChange";
+import { afterSteps, onExternal, oneMaster, oneMember, onStacked, situation } from "../support/steps/situations";
+import { commandStep, stepsOf } from "../support/steps/steps";
+
+const retained = "var/lib/kubeadm-ha/retained";
+const copiesOn = (host) => (host.has(retained) ? readdirSync(join(host.path, retained)) : []);
+const withArgs = ([step], ...args) => ({ ...step, input: async () => ({ ...(await step.input({})), args }) });
+
+describe("holds", function () {
+    this.timeout(120_000);
+
+    const held = afterSteps(oneMaster, onStacked("m1", "hold"), onStacked("w1", "hold", "join"));
+
+    it("skip the reset and refuse the departure of a configured host", async () => {
+        const cluster = await held();
+        const before = cluster.save();
+        assert.match(await cluster.run(...onStacked("m1", "reset")), /skips reset/);
+        assert.deepEqual(cluster.changes(before), []);
+        await assertRefused(cluster, onStacked("w1", "leave"), /still in the configuration, as w1/);
+    });
+
+    it("stay if the connection ends before the input, or another name is released", async () => {
+        const cluster = await held();
+        await cluster.run(withArgs(onStacked("m1", "release"), "former", "reset"));
+        await cluster.run({ host: "m1", name: "reset", input: async () => ({ args: [], stdin: "" }) });
+        assertConsistsOf(cluster, ["m1"], ["m1", "w1"]);
+    });
+
+    it("end with a release, a confirmed recovery, or a command on the host", async () => {
+        for (const remove of [
+            (cluster) => cluster.run(...onStacked("w1", "release", "release", "leave", "reset")),
+            (cluster) => cluster.run(withArgs(onStacked("w1", "reset"), "--confirmed")),
+            (cluster) => cluster.shell("w1", "bash $HOST_ROOT/scripts/step reset </dev/null"),
+        ]) {
+            const cluster = await held();
+            await remove(cluster);
+            assertWiped(cluster, "w1");
+        }
+    });
+
+    it("make a node of an earlier version refuse once it was prepared again", async () => {
+        const cluster = await oneMaster();
+        cluster.shell("m1", "rm -r /var/lib/kubeadm-ha/holds");
+        await cluster.run(...onStacked("m1", "prepare"));
+        await assertRefused(cluster, onStacked("m1", "reset"), /cannot tell.*step release - reset/s);
+        await cluster.run(withArgs(onStacked("m1", "release"), "-", "reset"), ...onStacked("m1", "reset"));
+        assertWiped(cluster, "m1");
+    });
+});
+
+const snapshot = "var/lib/kubeadm-ha/snapshots/one.db";
+const withSnapshot = situation(oneMaster, (cluster) => cluster.shell("m1", `install -D /etc/machine-id /${snapshot}`));
+const destroyed = afterSteps(withSnapshot, onStacked("m1", "reset"));
+
+describeChange("reset: a master that has not left", {
+    given: withSnapshot,
+    steps: onStacked("m1", "reset"),
+    hasOutage: true,
+    check(cluster) {
+        const host = cluster.host("m1");
+        assertWiped(cluster, "m1");
+        assert.equal(statSync(join(host.path, retained)).mode & 0o777, 0o700);
+        assert.notDeepEqual(copiesOn(host), []);
+        for (const copy of copiesOn(host)) {
+            assert.match(
+                cluster.shell("m1", `tar -tPf /${retained}/${copy}/files.tar`),
+                /member\/snap\/db.*pki\/ca\.key/s,
+            );
+            assert.ok(host.has(`${retained}/${copy}/snapshots/one.db`));
+        }
+    },
+});
+
+describe("retained data", function () {
+    this.timeout(120_000);
+
+    it("starts a master again, and overwrites no node", async () => {
+        const cluster = await destroyed();
+        const undo = commandStep("m1", "undo-reset");
+        await cluster.interrupt(undo, /cp --archive/);
+        await cluster.run(undo);
+        assertConsistsOf(cluster, ["m1"], ["m1"]);
+        assert.ok(cluster.host("m1").has(snapshot));
+        await assertRefused(cluster, [undo], /this host is a node/);
+    });
+
+    it("starts a member of an external etcd again", async () => {
+        const cluster = await oneMember();
+        assert.match(await cluster.run(...onExternal("e1", "reset")), /for 7 days in \S+retained/);
+        await cluster.run(commandStep("e1", "undo-reset"));
+        assertConsistsOf(cluster, ["e1"], []);
+    });
+
+    it("is deleted after seven days, with its timer", async () => {
+        const cluster = await destroyed();
+        for (const [days, left] of [
+            [6, 1],
+            [8, 0],
+        ]) {
+            cluster.shell(
+                "m1",
+                `CLOCK=$(date -d +${days}days +%s) bash $HOST_ROOT/scripts/step delete-retained --expired </dev/null`,
+            );
+            assert.equal(copiesOn(cluster.host("m1")).length, left);
+            assert.equal(cluster.list("enabled").includes("m1.kubeadm-ha-retention.timer"), left > 0);
+        }
+    });
+
+    it("is deleted at once by the command, and not kept with 'retainDataDays: 0'", async () => {
+        const cluster = await destroyed();
+        await cluster.run(commandStep("m1", "delete-retained"));
+        assert.deepEqual(copiesOn(cluster.host("m1")), []);
+        await oneMaster();
+        await cluster.run(...stepsOf({ ...stacked(), retainDataDays: 0 })("m1", "prepare", "reset"));
+        assert.deepEqual(copiesOn(cluster.host("m1")), []);
+    });
+
+    it("is not kept by a master that has left", async () => {
+        const cluster = await oneMaster();
+        await cluster.run(...onStacked("m2", "join", "leave", "reset"));
+        assert.deepEqual(copiesOn(cluster.host("m2")), []);
+    });
+});

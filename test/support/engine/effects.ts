@@ -1,0 +1,76 @@
+import { isDeepStrictEqual } from "node:util";
+import { filesIn } from "../../../components/hostFiles/delivery";
+import { hostStepType } from "../../../components/pulumi/pluginTypes";
+import type { ClusterConfig } from "../../../config/schema/cluster";
+import { revealed } from "../../../package/secrets";
+import { type Registered, register } from "./register";
+
+/** What a configuration makes the engine and the hosts do, by the name of the resource. */
+export interface Effects {
+    /** All inputs. */
+    inputs: Record<string, unknown>;
+    /** Command and stdin of the steps that run again if these change. */
+    updates: Record<string, unknown>;
+    /** What affects an existing cluster, and the warnings of the run. */
+    applied: Record<string, unknown>;
+    /** What `prepare` only puts on a node. It has no effect until `maintain` runs there. */
+    staged: Record<string, unknown>;
+}
+
+/** Parts of files that no step applies to a host that has joined, by the file's path. */
+const readAtJoin: Record<string, RegExp> = {
+    "/etc/kubeadm-ha/join.yaml": /.*/s,
+    "/run/kubeadm-ha/init.conf": /.*/s,
+    // The first document is the InitConfiguration. follow-addons neither installs nor deletes an add-on.
+    "/etc/kubeadm-ha/kubeadm.yaml": /^.*?\n---\n|\n *(disabled|encryptionAlgorithm): \S+/gs,
+    // install_packages (hosts/lib/packages/kubernetes-apt.sh) returns early on a host that has its programs.
+    "/etc/kubeadm-ha/host.conf.new": /^(RESET|(KUBERNETES|CONTAINERD)_(REPOSITORY|KEY_URL|PACKAGE))=.*\n/gm,
+};
+
+const stagedFile = /^\/etc\/kubeadm-ha\/(kubeadm\.yaml|containerd\.toml|patches\/|files\/)/;
+const stagedVariable = /^(ENDPOINT|KUBERNETES_VERSION|CONTAINERD_VERSION|BUNDLE_\w+|\w*PROXY\w*)=.*/gm;
+
+/** Registers a cluster with the name "c" on Pulumi's mocks. */
+export async function effectsOf(config: ClusterConfig): Promise<Effects> {
+    const { resources, warnings } = await registerQuietly(config);
+    const effects: Effects = { inputs: {}, updates: {}, applied: { warnings }, staged: {} };
+    for (const { type, name, inputs: marked, dependencies, protect } of resources) {
+        const inputs = revealed(marked) as Registered["inputs"];
+        effects.inputs[`${type} ${name}`] = inputs;
+        if (type === hostStepType && inputs.update && !inputs.once) {
+            const files = filesIn(inputs.stdin).map(({ path, content }) => ({
+                path,
+                text: content.replace(readAtJoin[path] ?? "", ""),
+            }));
+            effects.updates[name] = [inputs.update, inputs.stdin];
+            effects.applied[name] = [files, inputs.connection, inputs.delete, inputs.lastStdin, dependencies, protect];
+            effects.staged[name] = files.flatMap(({ path, text }): string[] =>
+                stagedFile.test(path) ? [text] : (text.match(stagedVariable) ?? []),
+            );
+        } else {
+            const isUsedOnce = type === hostStepType || name.endsWith("-init-host");
+            effects.applied[`${type} ${name}`] = [isUsedOnce ? inputs.delete : inputs, protect];
+        }
+    }
+    return effects;
+}
+
+/** Returns the names of the resources that are new, gone or different. */
+export function differences(before: Record<string, unknown>, after: Record<string, unknown>): string[] {
+    return Object.keys({ ...before, ...after }).filter((name) => !isDeepStrictEqual(before[name], after[name]));
+}
+
+async function registerQuietly(config: ClusterConfig): Promise<{ resources: Registered[]; warnings: string[] }> {
+    const { warn, log } = console;
+    const { stackTraceLimit } = Error;
+    const warnings: string[] = [];
+    Object.assign(console, { warn: (text: string) => warnings.push(text), log: () => {} });
+    Error.stackTraceLimit = 0; // the SDK's traces take half of the time
+    try {
+        const resources = await register(["c", { ...config, etcdClientKey: "KEY", s3SecretAccessKey: "KEY" }]);
+        return { resources, warnings: warnings.sort() };
+    } finally {
+        Object.assign(console, { warn, log });
+        Error.stackTraceLimit = stackTraceLimit;
+    }
+}

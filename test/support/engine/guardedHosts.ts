@@ -1,0 +1,29 @@
+import { join } from "node:path";
+import { allScripts } from "../../../components/ssh/hostScripts";
+import { HostFolder } from "../hostFolder";
+
+const realSteps = ["hold", "release", "refuse-deletion"];
+
+/** What hosts/step reads of the other steps' effects. */
+const effects = {
+    prepare: "refuse_other_cluster_id; carry_cluster_id",
+    departures: "carry_cluster_id",
+    "first-back-end": "mkdir -p /etc/kubeadm-ha; touch /etc/kubeadm-ha/nginx.conf",
+    join: "echo >/var/lib/kubeadm-ha/joined",
+    "join-etcd": "echo >/var/lib/kubeadm-ha/joined",
+};
+
+/** Hosts on which the real hosts/step decides whether a step runs. The step then only writes its name to the file `ran`. */
+export function guardedHosts(folder: string, addresses: string[]): HostFolder[] {
+    const scripts = allScripts().filter((path) => /^(step|lib\/core|lib\/node\/(ca-bundle|retained-data))/.test(path));
+    return addresses.map((address) => {
+        const host = new HostFolder(join(folder, address), scripts);
+        for (const step of scripts.flatMap((path) => /^steps\/(.*)\.sh$/.exec(path)?.[1] ?? [])) {
+            if (!realSteps.includes(step)) {
+                const lines = ['. "$STEP_LIB/core/cluster-id.sh"', host.relocate(effects[step] ?? "")];
+                host.write(`scripts/steps/${step}.sh`, `${lines.join("\n")}\necho ${step} >>${host.path}/ran\n`);
+            }
+        }
+        return host;
+    });
+}
