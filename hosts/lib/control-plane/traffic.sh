@@ -28,7 +28,7 @@ guard_api_server() {
   trap let_in EXIT
   let_in
   while kill -0 $$ 2>/dev/null; do
-    if api_server_ready; then
+    if api_server_ready 10; then # the Service still forwards to one that is only slow
       if [ "$closed" != no ]; then let_in; fi
       ready_at=$SECONDS closed=no
       sleep 1

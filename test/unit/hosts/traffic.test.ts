@@ -4,7 +4,7 @@ import { HostFolder } from "../../support/hostFolder";
 /** Simulates the time, the API server, the step that runs at the same time, and the kernel's packet filter rules. */
 const world = `
     sleep() { second=$((second + 1)) SECONDS=$((SECONDS + 1)); }
-    api_server_ready() { [ "\${answers:second:1}" = + ]; }
+    api_server_ready() { [ "\${answers:second:1}" = + ] || { [ "\${answers:second:1}" = s ] && [ "\${1:-2}" -gt 3 ]; }; }
     kill() { [ "$second" -lt "\${#answers}" ]; }
     run() { "$@"; }
     nft() {
@@ -25,6 +25,8 @@ describe("new API connections while a step restarts the API server", () => {
 
     it("are not blocked after a brief failure", () => assert.deepEqual(guarded("++---++---++"), []));
 
+    it("are not blocked while the API server is only slow", () => assert.deepEqual(guarded("+ssssssss+"), []));
+
     it("are accepted again when the step ends, even if the API server is not ready", () => {
         assert.deepEqual(guarded("+---------"), ["6 closed", "10 open"]);
     });
@@ -35,7 +37,7 @@ describe("new API connections while a step restarts the API server", () => {
 
     /**
      * Times in seconds at which the rule was set and removed.
-     * @param answers of the API server, one per second: "+" means ready
+     * @param answers of the API server, one per second: "+" means ready, and "s" ready after three seconds
      */
     function guarded(answers: string, rule = "gone"): string[] {
         const script = `answers=${answers} rule=${rule} second=0; ${world}
