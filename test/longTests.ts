@@ -21,6 +21,14 @@ export interface LongTest {
 
 const file = join(projectFolder, "docs", "measurements", "long-tests.json");
 
+const upgradeCode = [
+    "hosts/lib/control-plane",
+    "hosts/lib/etcd/before-upgrade.sh",
+    "hosts/lib/packages/node-upgrade.sh",
+    "hosts/steps/stage.sh",
+    "components/cluster/upgradeOrder.ts",
+];
+
 /** The code that each test is about, in addition to the test itself. A change there makes its last result stale. */
 export const subjects: Record<string, string[]> = {
     snapshots: [
@@ -46,17 +54,21 @@ export const subjects: Record<string, string[]> = {
     endpoint: ["hosts/lib/control-plane/endpoint.sh", "hosts/lib/node/endpoint.sh", "hosts/steps/departures.sh"],
     externalCa: ["hosts/lib/certificates/external-ca.sh", "components/pki"],
     externalEtcd: ["hosts/lib/etcd", "components/etcd"],
+    externalCaExpired: ["hosts/lib/certificates/external-ca.sh", "components/pki"],
+    externalEtcdChanges: ["hosts/lib/etcd", "components/etcd"],
     faults: ["hosts"],
     hosts: ["hosts/step", "hosts/check", "hosts/lib/node/host-check.sh", "components/ssh", "check"],
     init: ["hosts/steps/found.sh", "hosts/lib/node/existing-cluster.sh", "components/cluster/clusterInit.ts"],
     leadership: ["hosts/lib/etcd/leadership.sh"],
     leaving: ["hosts/steps/leave.sh", "hosts/lib/etcd", "components/nodes"],
     loadBalancersOnMasters: ["hosts/lib/load-balancer", "components/loadBalancer"],
-    otherClusters: ["hosts/lib/core/cluster-id.sh", "hosts/lib/node/identity.sh"],
+    mistakes: ["hosts/step", "hosts/lib/core", "hosts/lib/node/retained-data.sh", "components/ssh"],
+    otherClusters: ["hosts/lib/core/cluster-id.sh", "hosts/lib/node/identity.sh", "hosts/lib/node/state.sh"],
     ownLoadBalancer: ["examples/load-balancer", "hosts/lib/control-plane/traffic.sh"],
     package: ["package", "components/cluster/cluster.ts", "components/addons"],
     packages: ["hosts/lib/packages"],
     recover: ["recover", "hosts/steps/recover.sh", "hosts/lib/etcd/single-member.sh"],
+    replacing: ["hosts/steps/forget.sh", "hosts/steps/departures.sh", "hosts/lib/etcd", "components/nodes"],
     rotation: ["hosts/lib/certificates/ca-rotation.sh", "hosts/lib/control-plane/ca-rotation.sh", "components/pki"],
     secrets: ["components", "hosts/lib/core"],
     servingCertificates: ["hosts/lib/certificates/serving-certificate.sh", "components/pki"],
@@ -67,13 +79,10 @@ export const subjects: Record<string, string[]> = {
         "hosts/lib/node/containerd-config.sh",
     ],
     takenBack: ["hosts/steps", "hosts/lib/node", "package/hostStep.ts"],
-    upgrade: [
-        "hosts/lib/control-plane",
-        "hosts/lib/etcd/before-upgrade.sh",
-        "hosts/lib/packages/node-upgrade.sh",
-        "hosts/steps/stage.sh",
-        "components/cluster/upgradeOrder.ts",
-    ],
+    upgrade: upgradeCode,
+    upgradeExternalEtcd: upgradeCode,
+    upgradeInterrupted: upgradeCode,
+    upgradeTakenBack: upgradeCode,
     virtualIp: ["hosts/lib/load-balancer", "hosts/check-load-balancer", "components/loadBalancer"],
 };
 

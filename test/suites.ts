@@ -50,6 +50,7 @@ const integration: Part[] = [
     mocha("steps", stepTests, { env: { STEP_POINTS: "all" } }),
     { ...mocha("plan", inParallel("test/plan/*.test.ts")), ...withEngine },
     { ...mocha("preview", inParallel("test/preview/*.test.ts")), ...withEngine },
+    { ...mocha("mistakes", ["test/mistakes/*.test.ts"]), ...withEngine },
     { ...mocha("outside", ["test/outside/*.test.ts"]), ...withLab },
     { ...goModule("command-plugin", "toolchain/command-plugin"), ...withEngine },
     { ...mocha("lab", ["test/lab/*.test.ts"]), ...withLab },
@@ -68,6 +69,9 @@ const earlierSoftware: Record<string, string[]> = {
     externalCa: [previousBundle],
     loadBalancersOnMasters: [previousBundle],
     upgrade: [previousBundle],
+    upgradeExternalEtcd: [previousBundle],
+    upgradeInterrupted: [previousBundle],
+    upgradeTakenBack: [previousBundle],
 };
 
 /** The stages of each test command. */

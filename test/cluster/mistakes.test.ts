@@ -1,0 +1,108 @@
+import { strict as assert } from "node:assert";
+import { execFileSync } from "node:child_process";
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { projectFolder } from "../../toolchain/projectState";
+import { LabCluster } from "../support/lab/labCluster";
+
+const masters = ["m1", "m2", "m3"];
+const program = ["components", "config", "hosts", "index.ts", "package", "package.json", "status", "Pulumi.yaml"];
+
+describe("mistakes in Pulumi commands on a cluster that 05c9130 has created @long", function () {
+    this.timeout(900_000);
+    this.bail(true);
+
+    let cluster: LabCluster;
+    let uids: string;
+
+    before(async () => {
+        cluster = new LabCluster("mistakes");
+        await cluster.lab.up(["lb", ...masters, "w1"]);
+        cluster.stack.configure({ cluster: cluster.config(masters, ["w1"]) });
+        cluster.stack.paths = [join(projectFolder, "package")];
+        withRelease("05c9130", () => cluster.stack.upOrThrow());
+        await cluster.consistsOf(masters, ["w1"]);
+        cluster.kubectl("create", "secret", "generic", "precious", "--from-literal=word=kept");
+        cluster.stack.takeSnapshot();
+        uids = objectUids();
+    });
+    after(() => cluster?.remove());
+
+    it("wipes nothing if the masters' first steps are replaced, in the first run of this version and later", async () => {
+        await cluster.underWrites(() => {
+            assert.match(cluster.stack.upOrThrow("--replace", "**-m*-host").output, /m3: skips reset/);
+            const more = ["**-host", "**-found", "**-join", "**-lb-*"].flatMap((urn) => ["--replace", urn]);
+            cluster.stack.upOrThrow(...more);
+        });
+        await assertUnharmed();
+    });
+
+    for (const commit of ["d2142f8", "b669bc3", "05c9130"]) {
+        it(`stops ${commit} before it changes a host, twice`, async () => {
+            const before = await scripts();
+            await cluster.underWrites(() =>
+                withRelease(commit, () => {
+                    for (const { status, output } of [cluster.stack.up(), cluster.stack.up()]) {
+                        assert.notEqual(status, 0, output);
+                        assert.match(output, /Operation not permitted/);
+                    }
+                }),
+            );
+            assert.deepEqual(await scripts(), before);
+            cluster.stack.upOrThrow();
+            await assertUnharmed();
+        });
+    }
+
+    it("comes back after 'pulumi destroy' with the commands in the docs", async () => {
+        const state = cluster.stack.export();
+        assert.match(cluster.stack.destroyOrThrow().output, /m1: keeps its etcd data, keys and snapshots for 7 days/);
+        for (const master of masters) {
+            await cluster.lab.ssh(
+                master,
+                "systemctl is-active kubeadm-ha-retention.timer && systemctl start kubeadm-ha-retention && /usr/local/lib/kubeadm-ha/step undo-reset </dev/null",
+            );
+        }
+        cluster.stack.import(state);
+        const docs = readFileSync(join(projectFolder, "docs/deletion.md"), "utf8");
+        const options = /^ +pulumi up (--replace .*)$/m.exec(docs)[1].replaceAll("'", "").split(" ");
+        cluster.stack.upOrThrow(...options);
+        await assertUnharmed();
+    });
+
+    async function assertUnharmed() {
+        await cluster.consistsOf(masters, ["w1"]);
+        assert.equal(objectUids(), uids);
+        assert.equal(atob(cluster.kubectl("get", "secret", "precious", "--output=jsonpath={.data.word}")), "kept");
+        await cluster.lab.ssh("m1", "ls /var/lib/kubeadm-ha/snapshots/*.conf");
+        assert.deepEqual(cluster.stack.plan(), []);
+    }
+
+    function objectUids() {
+        return cluster.kubectl("get", "nodes,daemonsets", "-A", "--output=jsonpath={.items[*].metadata.uid}");
+    }
+
+    function scripts() {
+        const digest = "find /usr/local/lib/kubeadm-ha -type f -exec sha256sum {} + | sort | sha256sum";
+        return Promise.all(cluster.hostsOn().map(async (host) => (await cluster.lab.ssh(host, digest)).stdout));
+    }
+
+    function withRelease(commit, act) {
+        const folder = join(cluster.stack.folder, commit);
+        mkdirSync(folder, { recursive: true });
+        execFileSync("sh", ["-c", 'git archive "$0" | tar -xC "$1"', commit, folder], { cwd: projectFolder });
+        useProgram(folder);
+        try {
+            act();
+        } finally {
+            useProgram(projectFolder);
+        }
+    }
+
+    function useProgram(folder) {
+        for (const part of program.filter((name) => existsSync(join(folder, name)))) {
+            rmSync(join(cluster.stack.folder, part), { recursive: true });
+            cpSync(join(folder, part), join(cluster.stack.folder, part), { recursive: true });
+        }
+    }
+});

@@ -1,0 +1,85 @@
+import { strict as assert } from "node:assert";
+import type { ClusterConfig } from "../../../config/schema/cluster";
+import { earlierVersions, newestVersion } from "../../../toolchain/kubernetes/releases";
+import { etcdsOf } from "../../../toolchain/kubernetes/versions";
+import { LabCluster } from "./labCluster";
+
+export const [earlierVersion] = earlierVersions;
+export const { kubernetes: from } = earlierVersion;
+export const { kubernetes: to } = newestVersion;
+/** Version that members must have before etcd 3.7 runs beside them. */
+export const { version: etcdBetween, imageTag: etcdBetweenTag } = etcdsOf(newestVersion)[1];
+type Argument = { name: string; value: string };
+
+/** A cluster for tests of upgrades. `declare` writes its fields into the stack's configuration. */
+export class UpgradeCluster extends LabCluster {
+    masters = ["m1", "m2", "m3"];
+    workers = ["w1"];
+    etcd: ClusterConfig["etcd"];
+    /** Commands before and after a node's upgrade. */
+    gates: ClusterConfig["upgrade"];
+    profile: ClusterConfig["profile"];
+
+    async createEarlier(extraArgs: Argument[] = []): Promise<void> {
+        await this.lab.up(["lb", ...this.masters, ...this.workers]);
+        this.declare(from, {}, extraArgs);
+        this.stack.upOrThrow();
+        await this.consistsOf(this.masters, this.workers);
+    }
+
+    declare(version: string, patches: Record<string, string> = {}, extraArgs: Argument[] = []): void {
+        const changes: Partial<ClusterConfig> = {
+            kubernetesVersion: version,
+            packages: { source: "bundle", url: `file:///media/kubeadm-ha/${version}` },
+            ...(this.etcd ? { etcd: this.etcd } : {}),
+            ...(this.gates ? { upgrade: this.gates } : {}),
+            profile: this.profile,
+        };
+        const config = this.config(this.masters, this.workers, changes);
+        const clusterConfiguration = { ...config.kubeadm?.clusterConfiguration, controllerManager: { extraArgs } };
+        this.stack.configure({
+            cluster: { ...config, kubeadm: { ...config.kubeadm, clusterConfiguration, patches } },
+        });
+    }
+
+    /** Mode and name of each snapshot. */
+    async snapshotsOn(host: string): Promise<string> {
+        const folder = "/var/lib/kubeadm-ha/snapshots";
+        const { stdout } = await this.lab.ssh(
+            host,
+            `cd ${folder} 2>/dev/null && stat --format '%a %n' before-*.db || true`,
+        );
+        return stdout.trim();
+    }
+
+    async passesSuite(): Promise<void> {
+        const { status, output } = await this.kubeadmSuite("m2");
+        assert.equal(status, 0, output);
+        assert.match(output, /Ran 35 of \d+ Specs/);
+    }
+
+    async isUpgraded(): Promise<void> {
+        await this.consistsOf(this.masters, this.workers);
+        assert.deepEqual(this.kubeletVersions(), [`v${to}`]);
+        for (const part of ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy"]) {
+            assert.deepEqual(this.imagesOf(part), [`registry.k8s.io/${part}:v${to}`]);
+        }
+        assert.deepEqual(this.imagesOf("etcd"), [`registry.k8s.io/etcd:${newestVersion.etcdImageTag}`]);
+        assert.deepEqual(this.imagesOf("coredns"), [`registry.k8s.io/coredns/coredns:v${newestVersion.coredns}`]);
+        const cordoned = "--output=jsonpath={.items[?(@.spec.unschedulable)].metadata.name}";
+        assert.equal(this.kubectl("get", "nodes", cordoned), "");
+    }
+
+    /** Names of the nodes whose kubelet has this version. */
+    nodesWith(version: string): string[] {
+        const path = `{.items[?(@.status.nodeInfo.kubeletVersion=="v${version}")].metadata.name}`;
+        return this.kubectl("get", "nodes", `--output=jsonpath=${path}`).split(" ").filter(Boolean);
+    }
+
+    /** Images of the containers with this name in kube-system. */
+    imagesOf(container: string): string[] {
+        const path = `{.items[*].spec.containers[?(@.name=="${container}")].image}`;
+        const images = this.kubectl("--namespace=kube-system", "get", "pods", `--output=jsonpath=${path}`);
+        return [...new Set(images.split(" "))];
+    }
+}
