@@ -3,7 +3,7 @@ import { etcdMemberType, masterType, workerType } from "../components/pulumi/nod
 import { stepTypes } from "../components/pulumi/pluginTypes";
 import type { PlannedResource } from "./plan";
 
-const workerStep = /(?<!-store-snapshots)-(host|node|hold|join|drain(-hold)?|containerd)$/;
+const workerStep = /(?<!-store-snapshots)-(host|node|(leave-)?hold|join|drain(-hold)?|containerd)$/;
 
 /** One part of a cluster that a plan changes: a node, an etcd member, the PKI, the initialization … */
 export interface Part {

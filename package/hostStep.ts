@@ -95,7 +95,7 @@ const adviceOnLost =
     "If the host will not come back, put its entry back with 'lost: true', run 'pulumi up', then delete the entry.";
 
 function leavesCluster({ delete: last }: State): boolean {
-    return /step (leave(-etcd)?(?!-)|release \S+ reset)/.test(`${revealed(last)}`);
+    return /step (release \S+ )?leave(-etcd)?(?!-)/.test(`${revealed(last)}`);
 }
 
 /**

@@ -89,7 +89,7 @@ export function restoreInWords({ snapshot, member, master, others, unreachable }
         ...steps.map((step, index) => `${index + 1}. ${step}`),
         "",
         "Lost: all changes in the cluster after that time. Pods that were created later are deleted; controllers create others.",
-        ...(names ? [`Also lost: the snapshots on ${names}.`] : []),
+        ...(names ? [`Also lost, after retainDataDays: the snapshots on ${names}.`] : []),
         ...(unreachable.length > 0
             ? [`${unreachable.join(", ")} must not come back with old data: wipe the disk first (docs/recovery.md).`]
             : []),

@@ -17,6 +17,7 @@ const stepsOfNode = [
     "-host",
     "-node",
     "-hold",
+    "-leave-hold",
     "-join",
     "-drain",
     "-drain-hold",

@@ -68,6 +68,7 @@ const earlierSoftware: Record<string, string[]> = {
     drift: [previousBundle],
     externalCa: [previousBundle],
     loadBalancersOnMasters: [previousBundle],
+    mistakes: ["bundle@1.36.3"],
     upgrade: [previousBundle],
     upgradeExternalEtcd: [previousBundle],
     upgradeInterrupted: [previousBundle],

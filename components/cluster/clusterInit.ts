@@ -45,7 +45,9 @@ export class ClusterInit extends pulumi.ComponentResource {
     ) {
         super(foundingType, `${cluster}-first-master`, {}, opts);
         const child = { parent: this };
-        this.id = irreplaceable("result", new random.RandomUuid(`${cluster}-id`, {}, child));
+        // The deletion guard is protected too, but only after a run in which every host has succeeded.
+        const protection = plan.protect ? { protect: true } : {};
+        this.id = irreplaceable("result", new random.RandomUuid(`${cluster}-id`, {}, { ...child, ...protection }));
         const [first] = plan.masters.filter(({ adopt }) => adopt || !plan.adopted);
         this.initHost = new InitHost(
             `${cluster}-init-host`,

@@ -123,7 +123,8 @@ export class EtcdMember extends pulumi.ComponentResource {
             deletedWith: this.args.wholeCluster,
             deleteBeforeReplace: true, // the host refuses this delete, so it must not be left over
         });
-        this.host.hold("reset", { ...child, dependsOn: leave });
+        this.host.hold("reset", { ...child, dependsOn: reset });
+        this.host.holdMembership(leave, this.args.wholeCluster, this);
         return leave;
     }
 

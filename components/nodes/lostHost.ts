@@ -45,7 +45,7 @@ export class LostHost {
         const { role } = host;
         this.revoked = host.revoked;
         const parent = role === "worker" ? opts.parent : new NodeComponent(types[role], name, opts);
-        for (const resource of [...last[role], "hold"]) {
+        for (const resource of [...last[role], "hold", "leave-hold"]) {
             const aliases = role === "etcd" ? [] : formerIdentity(role, name, resource, parent);
             keepWithoutCommands(`${name}-${resource}`, host.name, { parent, aliases });
         }

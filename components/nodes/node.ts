@@ -85,6 +85,7 @@ export abstract class ClusterNode {
                 ]),
             { ...this.optionsOf("host"), delete: "reset", resource: "host", scripts: kind.scripts },
         );
+        this.host.hold("reset", { parent: kind.parent, dependsOn: this.prepared });
     }
 
     /**
@@ -112,7 +113,7 @@ export abstract class ClusterNode {
             // The host refuses this delete. A replacement would record pending changes as done, and not apply them.
             deleteBeforeReplace: true,
         });
-        this.host.hold("reset", { parent: this.kind.parent, dependsOn: maintained });
+        this.host.holdMembership(maintained, this.args.wholeCluster, this.kind.parent);
         gates.after(this.config.name, maintained);
         return maintained;
     }

@@ -7,7 +7,7 @@ import { ClusterNode, type ClusterNodeArgs } from "./node";
 import { NodeComponent } from "./nodeComponent";
 
 /**
- * A worker node. There may be thousands, so it has four resources and no component. Its host gets only its own key.
+ * A worker node. There may be thousands, so it has only its steps and their holds, and no component. Its host gets only its own key.
  */
 export class Worker extends ClusterNode {
     constructor(args: ClusterNodeArgs, { parent }: ComponentResourceOptions) {

@@ -112,6 +112,15 @@ export class Host {
         return this.command(resource, { ...commands, deletesFailed: true }, { ...opts, deleteBeforeReplace: true });
     }
 
+    /**
+     * Keeps the host from leaving. This is not the hold of its reset, because a membership depends on the masters: if a host is
+     * off, `pulumi destroy --continue-on-error` would not reset them.
+     */
+    holdMembership(membership: HostStep, wholeCluster: pulumi.Resource, parent?: pulumi.Resource): void {
+        const opts = { parent, dependsOn: membership, deletedWith: wholeCluster };
+        this.hold("leave", opts, this.resourceName("leave-hold"));
+    }
+
     /** Runs a step when its resource is deleted, and at no other time. `resource` is the full name. */
     onDelete(resource: string, step: string, opts: pulumi.CustomResourceOptions): HostStep {
         const stdin = this.stdinOf([]);

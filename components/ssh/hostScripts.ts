@@ -9,8 +9,20 @@ const folder = join(__dirname, "..", "..", "hosts");
 /** Folder of the scripts on a host. */
 const installed = "/usr/local/lib/kubeadm-ha";
 
-/** Steps that run on a worker. */
-const workerSteps = ["drain", "hold", "join", "leave", "maintain", "prepare", "release", "reset", "uncordon"];
+/** Steps that run on a worker. Its host may have been a master of another cluster. */
+const workerSteps = [
+    "delete-retained",
+    "drain",
+    "hold",
+    "join",
+    "leave",
+    "maintain",
+    "prepare",
+    "release",
+    "reset",
+    "uncordon",
+    "undo-reset",
+];
 
 const archives = new Map<string, Promise<string>>();
 

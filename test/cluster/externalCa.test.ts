@@ -184,7 +184,7 @@ describe("user-provided CAs @long", function () {
         assert.deepEqual(cluster.stack.plan(), []);
     });
 
-    it("leaves no certificates or keys on hosts when the cluster is destroyed", async () => {
+    it("leaves no certificates or keys in use when the cluster is destroyed", async () => {
         cluster.stack.destroyOrThrow();
         for (const host of [...masters, ...workers]) {
             const { stdout } = await cluster.lab.ssh(

@@ -18,7 +18,12 @@ describe("mistakes in Pulumi commands on a cluster that 05c9130 has created @lon
     before(async () => {
         cluster = new LabCluster("mistakes");
         await cluster.lab.up(["lb", ...masters, "w1"]);
-        cluster.stack.configure({ cluster: cluster.config(masters, ["w1"]) });
+        // The newest version that d2142f8 accepts.
+        const packages = { source: "bundle" as const, url: "file:///media/kubeadm-ha/1.36.3" };
+        cluster.stack.configure({
+            cluster: cluster.config(masters, ["w1"], { kubernetesVersion: "1.36.3", packages }),
+        });
+        cluster.stack.variables = { PULUMI_NODEJS_TRANSPILE_ONLY: "true" };
         cluster.stack.paths = [join(projectFolder, "package")];
         withRelease("05c9130", () => cluster.stack.upOrThrow());
         await cluster.consistsOf(masters, ["w1"]);

@@ -162,6 +162,11 @@ describe("mistakes in Pulumi commands, with the engine and the hosts' guards", f
         configure({ protect: true, workers: [] });
         succeeds("up");
         fails(/protected/, "destroy");
+        forget(
+            urns.filter((urn) => urn.endsWith("-deletion-guard")),
+            "--force",
+        );
+        fails(/protected/, "destroy");
         assert.deepEqual(undone(), ["", "", "", "leave reset", ""]);
         configure({ workers: [] });
         succeeds("up");
@@ -173,6 +178,12 @@ describe("mistakes in Pulumi commands, with the engine and the hosts' guards", f
         succeeds("destroy");
         const balancer = "remove-peer remove-load-balancer";
         assert.deepEqual(undone(), [balancer, balancer, "reset", "reset", "reset"]);
+    });
+
+    it("resets the other hosts with 'destroy --continue-on-error' if one fails", () => {
+        hosts[3].write("scripts/step", "exit 1");
+        fails(/127\.0\.0\.21/, "destroy", "--continue-on-error");
+        assert.deepEqual(undone().slice(2), ["reset", "", "reset"]);
     });
 
     function configure(changes = {}) {
@@ -200,9 +211,9 @@ describe("mistakes in Pulumi commands, with the engine and the hosts' guards", f
         }
     }
 
-    function forget(chosen) {
+    function forget(chosen, ...options) {
         if (chosen.length === 1) {
-            succeeds("state", "delete", chosen[0], "--target-dependents");
+            succeeds("state", "delete", chosen[0], "--target-dependents", ...options);
         } else {
             const names = new RegExp(`(^|::)(${chosen.map(nameOf).join("|")})$`);
             cluster.stack.import(withoutResources(cluster.stack.export(), names));

@@ -84,9 +84,13 @@ describe("planned changes", function () {
             const planned = cluster.stack.plan().filter(({ operation }) => operation !== "update");
             assert.deepEqual(
                 planned.map(({ operation, name }) => `${operation} ${name}`).sort(), // they do not depend on each other
-                ["deletion-guard", "id", "init-host", "lb-hold", "m1-hold", "m2-hold", "m3-hold", "w1-hold"].map(
-                    (name) => `create plan-${name}`,
-                ),
+                [
+                    "deletion-guard",
+                    "id",
+                    "init-host",
+                    "lb-hold",
+                    ...["m1", "m2", "m3", "w1"].flatMap((name) => [`${name}-hold`, `${name}-leave-hold`]),
+                ].map((name) => `create plan-${name}`),
             );
             cluster.stack.upOrThrow();
             assert.deepEqual(cluster.stack.plan(), []);
@@ -106,7 +110,14 @@ describe("planned changes", function () {
             const deleted = [...output.matchAll(/^ +- +\S+:\S+ (\S+) delete/gm)].map(([, name]) => name);
             assert.deepEqual(
                 [...new Set(deleted)].sort(),
-                ["plan-deletion-guard", "plan-w1-hold", "plan-w1-host", "plan-w1-join", "plan-w1-node"],
+                [
+                    "plan-deletion-guard",
+                    "plan-w1-hold",
+                    "plan-w1-host",
+                    "plan-w1-join",
+                    "plan-w1-leave-hold",
+                    "plan-w1-node",
+                ],
                 output,
             );
         });

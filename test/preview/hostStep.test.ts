@@ -32,25 +32,25 @@ describe("steps of this project's plugin (package/hostStep.ts)", function () {
         assert.match(output, /error: Pulumi.yaml does not name the plugin kubeadm-ha/);
     });
 
-    it("need less than 15 KB of state for a worker, which has no certificate and no scripts", () => {
+    it("need less than 20 KB of state for a worker, which has no certificate and no scripts", () => {
         cluster.stack.upOrThrow();
         const steps = stepsOfWorker(cluster.stack.export());
-        assert.equal(steps.length, 4);
+        assert.equal(steps.length, 5);
         const size = steps.reduce((sum, step) => sum + JSON.stringify(step).length, 0);
-        assert.ok(size < 15_000, `${size} bytes`);
-        const [hold, host, join, node] = stepsOfWorker(cluster.stack.export("--show-secrets")).map((one) =>
+        assert.ok(size < 20_000, `${size} bytes`);
+        const [hold, host, join, leaveHold, node] = stepsOfWorker(cluster.stack.export("--show-secrets")).map((one) =>
             JSON.stringify(one),
         );
-        assert.doesNotMatch(hold + host + join + node, /CERTIFICATE|client-key|#!/);
+        assert.doesNotMatch(hold + host + join + leaveHold + node, /CERTIFICATE|client-key|#!/);
         assert.doesNotMatch(join, /PRIVATE KEY/);
     });
 
-    it("need three connections for a new worker, and none for a new login key", () => {
+    it("need four connections for a new worker, and none for a new login key", () => {
         const before = cluster.hosts.connections();
         cluster.configure(cluster.config({}, undefined, ["w1", "w2"]));
         cluster.stack.upOrThrow("--target", "**w2-**", "--target-dependents");
-        assert.equal(cluster.hosts.connections() - before, 3);
-        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.22").sort(), ["hold", "join", "prepare"]);
+        assert.equal(cluster.hosts.connections() - before, 4);
+        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.22").sort(), ["hold", "hold", "join", "prepare"]);
 
         const earlier = cluster.hosts.stepsOn(address);
         const ssh = { port: cluster.hosts.port, privateKeyFile: cluster.hosts.privateKeyFile("next") };
@@ -65,7 +65,7 @@ describe("steps of this project's plugin (package/hostStep.ts)", function () {
         const [w1, w2] = workers;
         cluster.configure({ ...rest, workers: [{ ...w1, host: "127.0.0.29" }, w2] });
         cluster.stack.upOrThrow();
-        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.29"), ["prepare", "maintain", "hold"]);
+        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.29").sort(), ["hold", "hold", "maintain", "prepare"]);
     });
 
     it("run again on a worker with a new host key, which may have been reinstalled", () => {
@@ -73,7 +73,7 @@ describe("steps of this project's plugin (package/hostStep.ts)", function () {
         const before = cluster.hosts.stepsOn(address).length;
         cluster.configure({ ...rest, workers: [{ ...workers[0], hostKey: cluster.hosts.otherHostKey }, workers[1]] });
         cluster.stack.upOrThrow();
-        assert.deepEqual(cluster.hosts.stepsOn(address).slice(before), ["prepare", "maintain", "hold"]);
+        assert.deepEqual(cluster.hosts.stepsOn(address).slice(before).sort(), ["hold", "hold", "maintain", "prepare"]);
     });
 
     it("run again after a failure, also if the change is taken back", () => {
@@ -108,7 +108,13 @@ describe("steps of this project's plugin (package/hostStep.ts)", function () {
     it("leave the cluster and reset the host if the worker is removed", () => {
         cluster.configure(cluster.config({}, undefined, ["w1"]));
         cluster.stack.upOrThrow();
-        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.22").slice(-3), ["release", "leave", "reset"]);
+        assert.deepEqual(
+            cluster.hosts
+                .stepsOn("127.0.0.22")
+                .slice(-4)
+                .filter((step) => step !== "release"),
+            ["leave", "reset"],
+        );
     });
 
     it("name the host and the reason if it cannot be reached", () => {

@@ -36,7 +36,10 @@ for (const version of releases) {
 
         it("neither joins nor removes a worker, and plans no further changes", () => {
             cluster.stack.upOrThrow();
-            assert.deepEqual(cluster.hosts.stepsOn("127.0.0.21"), [...(stepsOnWorker[version] ?? ["prepare"]), "hold"]);
+            assert.deepEqual(
+                cluster.hosts.stepsOn("127.0.0.21").sort(),
+                [...(stepsOnWorker[version] ?? ["prepare"]), "hold", "hold"].sort(),
+            );
             assert.deepEqual(cluster.stack.plan(), []);
         });
     });

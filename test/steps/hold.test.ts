@@ -10,31 +10,39 @@ import { commandStep, stepsOf } from "../support/steps/steps";
 const retained = "var/lib/kubeadm-ha/retained";
 const copiesOn = (host) => (host.has(retained) ? readdirSync(join(host.path, retained)) : []);
 const withArgs = ([step], ...args) => ({ ...step, input: async () => ({ ...(await step.input({})), args }) });
+const forBoth = (host, step) => ["leave", "reset"].map((last) => withArgs(onStacked(host, step), host, last));
+
+const guarded = (host, ...names) => onStacked(host, ...names).map((step) => ({ ...step, keepsHolds: true }));
 
 describe("holds", function () {
     this.timeout(120_000);
 
-    const held = afterSteps(oneMaster, onStacked("m1", "hold"), onStacked("w1", "hold", "join"));
+    const held = afterSteps(oneMaster, forBoth("m1", "hold"), forBoth("w1", "hold"), guarded("w1", "join"));
 
     it("skip the reset and refuse the departure of a configured host", async () => {
         const cluster = await held();
         const before = cluster.save();
-        assert.match(await cluster.run(...onStacked("m1", "reset")), /skips reset/);
+        assert.match(await cluster.run(...guarded("m1", "reset")), /skips reset/);
         assert.deepEqual(cluster.changes(before), []);
-        await assertRefused(cluster, onStacked("w1", "leave"), /still in the configuration, as w1/);
+        await assertRefused(cluster, guarded("w1", "leave"), /still in the configuration, as w1/);
     });
 
     it("stay if the connection ends before the input, or another name is released", async () => {
         const cluster = await held();
-        await cluster.run(withArgs(onStacked("m1", "release"), "former", "reset"));
-        await cluster.run({ host: "m1", name: "reset", input: async () => ({ args: [], stdin: "" }) });
+        await cluster.run(withArgs(guarded("m1", "release"), "former", "reset"));
+        await cluster.run({
+            host: "m1",
+            name: "reset",
+            keepsHolds: true,
+            input: async () => ({ args: [], stdin: "" }),
+        });
         assertConsistsOf(cluster, ["m1"], ["m1", "w1"]);
     });
 
     it("end with a release, a confirmed recovery, or a command on the host", async () => {
         for (const remove of [
-            (cluster) => cluster.run(...onStacked("w1", "release", "release", "leave", "reset")),
-            (cluster) => cluster.run(withArgs(onStacked("w1", "reset"), "--confirmed")),
+            (cluster) => cluster.run(...forBoth("w1", "release"), ...guarded("w1", "release", "leave", "reset")),
+            (cluster) => cluster.run(withArgs(guarded("w1", "reset"), "--confirmed")),
             (cluster) => cluster.shell("w1", "bash $HOST_ROOT/scripts/step reset </dev/null"),
         ]) {
             const cluster = await held();
@@ -43,12 +51,12 @@ describe("holds", function () {
         }
     });
 
-    it("make a node of an earlier version refuse once it was prepared again", async () => {
+    it("that have not run make a node refuse, but not a host that is only prepared", async () => {
         const cluster = await oneMaster();
-        cluster.shell("m1", "rm -r /var/lib/kubeadm-ha/holds");
-        await cluster.run(...onStacked("m1", "prepare"));
-        await assertRefused(cluster, onStacked("m1", "reset"), /cannot tell.*step release - reset/s);
-        await cluster.run(withArgs(onStacked("m1", "release"), "-", "reset"), ...onStacked("m1", "reset"));
+        await cluster.run(...guarded("m2", "reset"));
+        assertWiped(cluster, "m2");
+        await assertRefused(cluster, guarded("m1", "reset"), /cannot tell.*step release - reset/s);
+        await cluster.run(withArgs(guarded("m1", "release"), "-", "reset"), ...guarded("m1", "reset"));
         assertWiped(cluster, "m1");
     });
 });
@@ -94,6 +102,13 @@ describe("retained data", function () {
         assert.match(await cluster.run(...onExternal("e1", "reset")), /for 7 days in \S+retained/);
         await cluster.run(commandStep("e1", "undo-reset"));
         assertConsistsOf(cluster, ["e1"], []);
+    });
+
+    it("has etcd's data even if the static pods were moved away", async () => {
+        const cluster = await oneMember();
+        cluster.shell("e1", "rm /etc/kubernetes/manifests/*");
+        await cluster.run(...onExternal("e1", "reset"));
+        assert.match(cluster.shell("e1", `tar -tPf /${retained}/*/files.tar`), /member\/snap\/db/);
     });
 
     it("is deleted after seven days, with its timer", async () => {

@@ -10,14 +10,13 @@ readonly lib_hold=1
 
 # ROLE/DELETE, with the line "STATE,CLUSTER-ID,[HOST-NAME]". The states:
 #   held     the configuration has the host
-#   new      the host was empty when it was prepared, and `pulumi up` has not reached its hold
-#   unknown  the same, but the host was in use
+#   unknown  the host was prepared, but its hold has not run since
 readonly holds=/var/lib/kubeadm-ha/holds
 
-# hold_file STEP [ARGUMENT…]: leaving and resetting share one hold.
+# hold_file STEP [ARGUMENT…]
 hold_file() {
   local name=$*
-  case $1 in leave | leave-etcd) name=reset ;; esac
+  if [ "$1" = leave-etcd ]; then name=leave; fi
   echo "$holds/$(role_of_step "$1")/${name// /_}"
 }
 
@@ -42,19 +41,23 @@ write_hold() {
 
 # Runs after each step that succeeds. A host's first step shows that it is configured, also in a run that leaves out its hold.
 note_configured_host() {
-  local last in_use
+  local deletes last
   case $STEP_NAME in
-    prepare) last=reset in_use=/var/lib/kubeadm-ha/joined ;;
-    install-load-balancer) last=remove-load-balancer in_use=/etc/kubeadm-ha/nginx.conf ;;
+    prepare) deletes='leave reset' ;;
+    install-load-balancer) deletes=remove-load-balancer ;;
     *) return 0 ;;
   esac
-  read_hold "$last"
-  [ -n "$hold_state" ] || write_hold "$([ -e "$in_use" ] && echo unknown || echo new)" '' "$last"
+  for last in $deletes; do
+    read_hold "$last"
+    [ -n "$hold_state" ] || write_hold unknown '' "$last"
+  done
 }
 
 drop_holds() { rm -rf "${holds:?}/$(cluster_id_role)"; }
 
 has_holds() { compgen -G "$holds/*/*" >/dev/null; }
+
+is_in_use() { if [ "$(cluster_id_role)" = node ]; then [ -e /var/lib/kubeadm-ha/joined ]; else [ -e /etc/kubeadm-ha/nginx.conf ]; fi; }
 
 # decide_on_hold STEP [ARGUMENT…]: prints "run" or "skip", or fails.
 decide_on_hold() {
@@ -62,8 +65,9 @@ decide_on_hold() {
   read_hold "$@"
   # A person has asked for it, on the host or in a recovery. A broken connection gives an empty stdin too, but not /dev/null.
   if [ /dev/stdin -ef /dev/null ] || [ "${*: -1}" = --confirmed ]; then hold_state=''; fi
+  if [ "$hold_state" = unknown ] && ! is_in_use; then hold_state=''; fi
   case $hold_state:$1 in
-    :* | new:*) echo run ;;
+    :*) echo run ;;
     # These resources are deleted before they are replaced, so a refusal leaves the state as it was.
     held:leave | held:leave-etcd)
       die "this host is still in the configuration, as $holder, so it does not leave" \
@@ -75,7 +79,7 @@ decide_on_hold() {
       ;;
     *)
       die "this host cannot tell whether it was removed from the configuration, so it changes nothing" \
-        "to keep it, run 'pulumi up' without --target and --replace; to remove it, run $release on it, then repeat your command"
+        "to keep it, run \"pulumi up --replace '**-hold'\" without --target; to remove it, run $release on it, then repeat your command"
       ;;
   esac
 }

@@ -13,10 +13,13 @@ readonly retained=/var/lib/kubeadm-ha/retained
 readonly nothing_to_retain=/var/lib/kubeadm-ha/nothing-to-retain
 readonly retention_unit=/etc/systemd/system/kubeadm-ha-retention
 
+# The static pod may have been moved away for maintenance.
+has_own_etcd() { [ -e /etc/kubernetes/manifests/etcd.yaml ] || [ -e /var/lib/kubeadm-ha/etcd-data ]; }
+
 # A master with external etcd has no data, but the keys that decrypt it. An attempt to join leaves nothing of value.
 has_data_to_retain() {
   [ ! -e "$nothing_to_retain" ] && [ ! -e /var/lib/kubeadm-ha/attempt ] \
-    && { [ -e /etc/kubernetes/manifests/etcd.yaml ] || [ -e /etc/kubernetes/controller-manager.conf ]; }
+    && { has_own_etcd || [ -e /etc/kubernetes/controller-manager.conf ]; }
 }
 
 mark_nothing_to_retain() { : >"$nothing_to_retain.tmp" && put_marker "$nothing_to_retain"; }
@@ -42,7 +45,7 @@ retain_data() {
   (umask 077 && copy_node "$retained/copy.tmp" "$days") || {
     delete_retained "$retained/copy.tmp"
     die "this host's data could not be copied to $retained, so it is not reset" \
-      "free disk space; or, if the data is not needed, set RETAIN_DATA_DAYS='0' in /etc/kubeadm-ha/host.conf on this host; then repeat your command"
+      "free disk space; or, if the data is not needed, set RETAIN_DATA_DAYS='0' in /etc/kubeadm-ha/host.conf on this host; then repeat your command; to keep the node instead, run 'systemctl start kubelet'"
   }
   write_out
   mv "$retained/copy.tmp" "$folder"
@@ -58,7 +61,7 @@ copy_node() {
     /etc/systemd/system/kubelet.service.d/20-kubeadm-ha-etcd.conf /var/lib/kubeadm-ha/{etcd-data,drained,rotation,cluster-id/node,joined}; do
     if [ -e "$path" ]; then paths+=("$path"); fi
   done
-  if [ -e /etc/kubernetes/manifests/etcd.yaml ] && [ -d /var/lib/etcd/member ]; then paths=(/var/lib/etcd/member "${paths[@]}"); fi
+  if has_own_etcd && [ -d /var/lib/etcd/member ]; then paths=(/var/lib/etcd/member "${paths[@]}"); fi
   # Status 1: a file has changed, because `reset: true` has found an etcd that runs.
   run tar --create --sparse --absolute-names --file "$1/files.tar" "${paths[@]}" || [ $? = 1 ] || return 1
   # Links take no space, but need one file system.

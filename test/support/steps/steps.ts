@@ -13,6 +13,8 @@ import { addresses } from "./configs";
 export interface Step {
     host: string;
     name: string;
+    /** Whether the host keeps its holds. Default: they are gone, as when Pulumi has released them before a delete. */
+    keepsHolds?: boolean;
     /** @param printed the latest stdout of each step, by its name */
     input(printed: Record<string, string>): Promise<{ args: string[]; stdin: string }>;
 }

@@ -20,7 +20,8 @@ function isSecret(value: unknown): boolean {
 describe("resource graph", () => {
     it("names the resource of each step after the cluster, the host and the step", async () => {
         const names = commandsOf(await register(["c", smallCluster()])).map(({ name }) => name);
-        const node = (host: string) => ["hold", "host", "join", "node"].map((step) => `c-${host}-${step}`);
+        const node = (host: string) =>
+            ["hold", "host", "leave-hold", "join", "node"].map((step) => `c-${host}-${step}`);
         const balancer = ["hold", "install-load-balancer", "first-back-end", "departures", "back-ends"].map(
             (step) => `c-lb-${step}`,
         );
@@ -37,12 +38,13 @@ describe("resource graph", () => {
         assert.deepEqual(names.sort(), expected.sort());
     });
 
-    it("has four resources for a worker, and none for the identity of a node", async () => {
+    it("has five resources for a worker, and none for the identity of a node", async () => {
         const names = (await register(["c", smallCluster()])).map(({ name }) => name);
         assert.deepEqual(names.filter((name) => name.includes("w1")).sort(), [
             "c-w1-hold",
             "c-w1-host",
             "c-w1-join",
+            "c-w1-leave-hold",
             "c-w1-node",
         ]);
         assert.deepEqual(

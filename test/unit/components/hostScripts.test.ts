@@ -39,9 +39,19 @@ describe("scripts for a host", () => {
         const steps = workerScripts("bundle").filter((name) => name.startsWith("steps/"));
         assert.deepEqual(
             steps,
-            ["drain", "hold", "join", "leave", "maintain", "prepare", "release", "reset", "uncordon"].map(
-                (step) => `steps/${step}.sh`,
-            ),
+            [
+                "delete-retained",
+                "drain",
+                "hold",
+                "join",
+                "leave",
+                "maintain",
+                "prepare",
+                "release",
+                "reset",
+                "uncordon",
+                "undo-reset",
+            ].map((step) => `steps/${step}.sh`),
         );
     });
 

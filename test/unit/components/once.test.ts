@@ -98,7 +98,7 @@ describe("steps that run only once per cluster", () => {
 
     it("leave no command of a lost host that an update or deletion could run", async () => {
         const resources = await register(["c", configurations["stacked etcd, one master lost"]]);
-        for (const name of ["c-m4-host", "c-m4-node", "c-m4-hold"]) {
+        for (const name of ["c-m4-host", "c-m4-node", "c-m4-hold", "c-m4-leave-hold"]) {
             const [{ inputs }] = resources.filter((resource) => resource.name === name);
             assert.deepEqual([inputs.create, inputs.update, inputs.delete, inputs.stdin], Array(4).fill(undefined));
         }

@@ -7,7 +7,7 @@ const hosts = (prefix: string, first: number) =>
 const masters = hosts("m", 10);
 const members = hosts("e", 30);
 const resourcesOfMaster = (name: string) =>
-    ["", "-hold", "-host", "-join", "-node", "-stage"].map((end) => `c-${name}${end}`);
+    ["", "-hold", "-host", "-join", "-leave-hold", "-node", "-stage"].map((end) => `c-${name}${end}`);
 
 describe("components on Pulumi's mocks", () => {
     let three: Registered[];
