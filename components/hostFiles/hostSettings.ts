@@ -25,7 +25,7 @@ export function hostSettings(name: string, role: Role, plan: ClusterPlan, node?:
         ...proxySettings(plan),
         ...(role === "worker" ? {} : { ETCD: plan.etcd.topology === "stacked" ? "stacked" : "external" }),
         ...(role === "master" && plan.etcd.topology === "stacked" ? snapshotSettings(plan) : {}),
-        ...(role === "master" ? { RETAIN_DATA_DAYS: String(plan.retainDataDays) } : {}),
+        ...(role === "master" || node?.reset ? { RETAIN_DATA_DAYS: String(plan.retainDataDays) } : {}),
         ...(role === "load-balancer" ? {} : { RESET: node?.reset ? "yes" : "no", ...nodeSettings(plan, ignored) }),
         ...(plan.adopted ? { ADOPTED: "yes" } : {}),
         ...(role !== "load-balancer" && plan.pki.external ? { EXTERNAL_CA: "yes" } : {}),

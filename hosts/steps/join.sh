@@ -72,9 +72,9 @@ tell_not_ready() {
   (umask 077 && identity_in "$discovery" certificate >"$identity.crt" && identity_in "$discovery" key >"$identity.key")
   run curl --silent --show-error --fail --max-time 20 --output /dev/null --cacert "$cluster_ca" --cert "$identity.crt" --key "$identity.key" \
     --request PATCH --header 'Content-Type: application/strategic-merge-patch+json' --data \
-    '{"status":{"conditions":[{"type":"Ready","status":"False","reason":"JoinCutOff","message":"the join was interrupted and starts again"}]}}' \
+    '{"status":{"conditions":[{"type":"Ready","status":"False","reason":"JoinCutOff","message":"the host joins again"}]}}' \
     "https://$ENDPOINT/api/v1/nodes/$NODE_NAME/status" \
-    || die "the Node $NODE_NAME of the interrupted join could not be marked as not ready"
+    || die "the earlier Node $NODE_NAME of this host could not be marked as not ready"
   rm -f "$identity".*
 }
 
@@ -129,10 +129,10 @@ if ! attempt_finished; then
   if attempt_cut_off; then
     say "cleans up after an interrupted join"
     clear_node
-    tell_not_ready
   else
     note_foreign_files
   fi
+  tell_not_ready
   if is_stacked_master; then
     claim_etcd_data
     refuse_dead_member

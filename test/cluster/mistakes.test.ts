@@ -77,6 +77,7 @@ describe("mistakes in Pulumi commands on a cluster that 05c9130 has created @lon
 
     async function assertUnharmed() {
         await cluster.consistsOf(masters, ["w1"]);
+        assert.equal(cluster.kubectl("get", "nodes", "--selector=example.com/disk=ssd", "--output=name"), "node/w1");
         assert.equal(objectUids(), uids);
         assert.equal(atob(cluster.kubectl("get", "secret", "precious", "--output=jsonpath={.data.word}")), "kept");
         await cluster.lab.ssh("m1", "ls /var/lib/kubeadm-ha/snapshots/*.conf");
