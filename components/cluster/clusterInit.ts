@@ -45,7 +45,7 @@ export class ClusterInit extends pulumi.ComponentResource {
     ) {
         super(foundingType, `${cluster}-first-master`, {}, opts);
         const child = { parent: this };
-        // The deletion guard is protected too, but only after a run in which every host has succeeded.
+        // Makes the preview of a destroy fail. Without a preview, the deletion guard stops it.
         const protection = plan.protect ? { protect: true } : {};
         this.id = irreplaceable("result", new random.RandomUuid(`${cluster}-id`, {}, { ...child, ...protection }));
         const [first] = plan.masters.filter(({ adopt }) => adopt || !plan.adopted);

@@ -9,7 +9,7 @@ export interface DeletionGuardArgs {
     resources: pulumi.Input<pulumi.Resource>[];
     /** Resource that is deleted only with the whole cluster. */
     wholeCluster: pulumi.Resource;
-    /** Whether Pulumi refuses to delete the whole cluster, too. */
+    /** Whether the guard refuses to delete the whole cluster, too. */
     protect: boolean;
 }
 
@@ -24,8 +24,8 @@ export function guardDeletion(
     on.onDelete(`${cluster}-deletion-guard`, "refuse-deletion", {
         ...opts,
         dependsOn: resources,
-        deletedWith: wholeCluster,
+        // Pulumi's own `protect` is not enough: without a preview, it still deletes the unprotected resources.
+        deletedWith: protect ? undefined : wholeCluster,
         deleteBeforeReplace: true, // otherwise, the old guard's delete would fail in every later run
-        ...(protect && { protect }),
     });
 }

@@ -161,12 +161,13 @@ describe("mistakes in Pulumi commands, with the engine and the hosts' guards", f
     it("refuses to destroy with 'protect: true', but removes a host", () => {
         configure({ protect: true, workers: [] });
         succeeds("up");
-        fails(/protected/, "destroy");
-        forget(
-            urns.filter((urn) => urn.endsWith("-deletion-guard")),
-            "--force",
+        fails(/protect: true/, "destroy");
+        fails(/protect: true/, "destroy", "--continue-on-error");
+        fails(/protect: true/, "destroy", "--exclude-protected");
+        assert.match(
+            cluster.stack.pulumi(["destroy", "--yes", "--non-interactive"]).output,
+            /protected.*preview failed/s,
         );
-        fails(/protected/, "destroy");
         assert.deepEqual(undone(), ["", "", "", "leave reset", ""]);
         configure({ workers: [] });
         succeeds("up");
@@ -211,9 +212,9 @@ describe("mistakes in Pulumi commands, with the engine and the hosts' guards", f
         }
     }
 
-    function forget(chosen, ...options) {
+    function forget(chosen) {
         if (chosen.length === 1) {
-            succeeds("state", "delete", chosen[0], "--target-dependents", ...options);
+            succeeds("state", "delete", chosen[0], "--target-dependents");
         } else {
             const names = new RegExp(`(^|::)(${chosen.map(nameOf).join("|")})$`);
             cluster.stack.import(withoutResources(cluster.stack.export(), names));
