@@ -121,11 +121,14 @@ describe("CI check of plans from the real engine", function () {
             `urn:pulumi:plan::kubeadm-ha::kubeadm:index:KubeadmCluster$${types}::${name}`;
         const founding = urn("kubeadm:index:FirstMaster$kubeadm-ha:index:HostStep", "plan-first-master-found");
         const key = urn("kubeadm:index:Pki$tls:index/privateKey:PrivateKey", "plan-pki-service-account-key");
-        const refused = judge("replace", cluster.stack.planFile("--replace", founding, "--replace", key));
+        assert.throws(
+            () => cluster.stack.planFile("--replace", key),
+            /cannot work with a new plan-pki-service-account-key/,
+        );
+        const refused = judge("replace", cluster.stack.planFile("--replace", founding));
         const losses = refused.filter((words) => words.includes(" loses "));
-        assert.equal(losses.length, 2);
+        assert.equal(losses.length, 1);
         assert.match(losses[0], /^the cluster initialization loses plan-first-master-found:/);
-        assert.match(losses[1], /^the PKI loses plan-pki-service-account-key:/);
     });
 
     it("passes a CA rotation phase by phase, and refuses skipped phases", () => {

@@ -49,8 +49,8 @@ describe("recovery command", function () {
         assertGolden("plans/recovered-by-new-name.txt", told(cluster.stack.plan()));
         const before = cluster.hosts.connections();
         cluster.stack.upOrThrow();
-        // prepare and join of two masters, encryption, departures and back-ends
-        assert.equal(cluster.hosts.connections() - before, 7);
+        // prepare, join and two holds of two masters, encryption, departures and back-ends
+        assert.equal(cluster.hosts.connections() - before, 11);
         assert.deepEqual(cluster.stack.plan(), []);
     });
 

@@ -55,10 +55,7 @@ export class ExternalEtcdCluster extends LabCluster {
     /** Checks the Nodes, the etcd members, and the etcd endpoints that the API servers and kubeadm use. */
     async consistsAsDeclared(): Promise<void> {
         assert.deepEqual(this.readyNodes(), [...this.masters, ...this.workers]);
-        assert.deepEqual(
-            await this.etcdMembers("e2"),
-            this.members.map((name) => `${name} started`),
-        );
+        assert.deepEqual(await this.etcdMembers("e2"), this.members.map((name) => `${name} started`).sort());
         const wanted = this.members.map((name) => `https://${this.addressOf(name)}:2379`).sort();
         for (const master of this.masters) {
             assert.equal(await this.askedBy(master), wanted.join(","), master);
