@@ -11,7 +11,7 @@ if [ $# = 0 ]; then set -- "$retained"/*Z; fi
 [ $# -le 1 ] || die "this host has the data of several resets: $*" "add the right folder to the command"
 [ -s "${1:-$retained}/files.tar" ] || die "there is no data of a reset in ${1:-$retained}" "it expires after retainDataDays; workers and hosts that have left keep none"
 if [ ! -e "$begun" ]; then
-  [ ! -e /var/lib/etcd/member ] && [ ! -e /etc/kubernetes/kubelet.conf ] || die "this host is a node, or has data of etcd" \
+  [[ ! -e /var/lib/etcd/member && ! -e /etc/kubernetes/kubelet.conf ]] || die "this host is a node, or has data of etcd" \
     "if that is not needed, first run '/usr/local/lib/kubeadm-ha/step reset </dev/null' on it"
   run systemctl disable --now kubelet # etcd must not start on a part of its data
   touch "$begun"

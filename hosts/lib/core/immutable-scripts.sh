@@ -5,6 +5,16 @@
 
 [[ -v lib_immutable_scripts ]] && return
 readonly lib_immutable_scripts=1
+. "$STEP_LIB/core/hold.sh"
+. "$STEP_LIB/core/say.sh"
+
+protect_scripts() {
+  if ! has_holds; then
+    make_scripts_mutable
+  elif ! make_scripts_immutable && [[ $STEP_NAME == @(prepare|install-load-balancer) ]]; then
+    say "warning: 'chattr +i' does not work here, so versions of kubeadm-ha before 0.3.0 can wipe this host; install e2fsprogs (docs/deletion.md)"
+  fi
+}
 
 make_scripts_immutable() {
   local folder=${STEP_LIB%/*}
