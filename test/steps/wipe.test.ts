@@ -129,3 +129,16 @@ describe("a host is not wiped", () => {
         assertConsistsOf(cluster, masters, [...masters, "w1"]);
     });
 });
+
+describe("prepare with 'reset: true' on a host that kubeadm-ha has never used", function () {
+    this.timeout(120_000);
+
+    it("wipes the master of another cluster, and retains its data", async () => {
+        const cluster = await oneMaster();
+        cluster.switchOff("m1");
+        cluster.shell("m1", "rm -r /var/lib/kubeadm-ha/");
+        await cluster.run(...stepsOf(stacked({ hosts: { m1: reset } }))("m1", "prepare"));
+        assert.ok(!cluster.host("m1").has("etc/kubernetes/kubelet.conf"));
+        assert.match(cluster.shell("m1", "tar -tPf /var/lib/kubeadm-ha/retained/*/files.tar"), /member\/snap\/db/);
+    });
+});

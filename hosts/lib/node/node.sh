@@ -61,6 +61,7 @@ clear_node() {
 # the folder of another etcd (kubeadm issue 3225).
 reset_node() {
   wake_runtime
+  mkdir -p /var/lib/kubeadm-ha # a node of another cluster does not have it
   note_own_data
   retain_data
   keep_foreign_files
