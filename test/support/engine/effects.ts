@@ -24,7 +24,9 @@ const readAtJoin: Record<string, RegExp> = {
     // The first document is the InitConfiguration. follow-addons neither installs nor deletes an add-on.
     "/etc/kubeadm-ha/kubeadm.yaml": /^.*?\n---\n|\n *(disabled|encryptionAlgorithm): \S+/gs,
     // install_packages (hosts/lib/packages/kubernetes-apt.sh) returns early on a host that has its programs.
-    "/etc/kubeadm-ha/host.conf.new": /^(RESET|(KUBERNETES|CONTAINERD)_(REPOSITORY|KEY_URL|PACKAGE))=.*\n/gm,
+    // A worker has data to retain only when `reset: true` wipes it.
+    "/etc/kubeadm-ha/host.conf.new":
+        /^(RESET|(?<=ROLE='worker'[\s\S]*)RETAIN_DATA_DAYS|(KUBERNETES|CONTAINERD)_(REPOSITORY|KEY_URL|PACKAGE))=.*\n/gm,
 };
 
 const stagedFile = /^\/etc\/kubeadm-ha\/(kubeadm\.yaml|containerd\.toml|patches\/|files\/)/;
