@@ -1,4 +1,4 @@
-import { type DeliveredFile, deliver } from "../components/hostFiles/delivery";
+import { type DeliveredFile, stepInput } from "../components/hostFiles/delivery";
 import { resolved } from "../components/pulumi/resolved";
 import { HostRunner } from "../components/ssh/hostRunner";
 import { allScripts, hostScripts, unpackAndRun } from "../components/ssh/hostScripts";
@@ -23,11 +23,9 @@ export interface StepRun {
 /** Runs one step on several hosts at the same time, over the same connections as `pulumi up`. */
 export async function runStep({ hosts, step, files = [], say }: StepRun): Promise<Map<string, Outcome>> {
     const scripts = await hostScripts(allScripts());
-    const stdinOf = ({ clusterId }: HostInState): string =>
-        `${scripts}\n${clusterId === undefined ? "" : `#cluster ${clusterId}\n`}${deliver(files)}`;
     const command = unpackAndRun(step);
     return runCommands(
-        hosts.map((host) => ({ ...host, command, stdin: stdinOf(host) })),
+        hosts.map((host) => ({ ...host, command, stdin: `${scripts}\n${stepInput(host.clusterId, files)}` })),
         say,
     );
 }

@@ -42,3 +42,8 @@ export function undeliver(text: string): Record<string, string> {
     }
     return Object.fromEntries(filesIn(text).map(({ path, content }) => [path, content]));
 }
+
+/** Stdin of a step: a line that names the cluster (hosts/lib/core/cluster-id.sh), then the files. */
+export function stepInput(clusterId: string | undefined, files: DeliveredFile[]): string {
+    return `${clusterId === undefined ? "" : `#cluster ${clusterId}\n`}${deliver(files)}`;
+}

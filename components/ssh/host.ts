@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { type DeliveredFile, deliver, listFile } from "../hostFiles/delivery";
+import { type DeliveredFile, listFile, stepInput } from "../hostFiles/delivery";
 import { allScripts, hostScripts, runStep, unpackAndRun } from "./hostScripts";
 import { HostStep, type HostStepArgs } from "./hostStep";
 import type { SshAccess } from "./sshAccess";
@@ -178,11 +178,8 @@ export class Host {
         return this.command(resource, { update: this.run(update), stdin: this.stdinOf([]) }, opts);
     }
 
-    /** Stdin of a step: a line that names the cluster (hosts/lib/core/cluster-id.sh), then the files. */
     private stdinOf(files: pulumi.Input<DeliveredFile[]>): pulumi.Output<string> {
-        return pulumi
-            .all([this.args.clusterId, files])
-            .apply(([id, known]) => `${id === undefined ? "" : `#cluster ${id}\n`}${deliver(known)}`);
+        return pulumi.all([this.args.clusterId, files]).apply(([id, known]) => stepInput(id, known));
     }
 
     /** Adds a file that changes if changes by hand were found on this host. So the step runs again, and undoes them. */
