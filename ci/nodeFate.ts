@@ -29,7 +29,7 @@ export function nodeFate({ type, component, resources }: Part): NodeFate {
         return "is lost";
     }
     const gone = resources.filter((resource) => membership.test(resource.name) && !isKept(resource));
-    // Workers have no component. A state of an earlier version can have one, which the plan deletes.
+    // A worker's component says nothing: in a state before version 0.3.0, a worker that has joined can lack it.
     if (gone.length === 0 && (type === workerType || !component || isKept(component))) {
         const made = type === workerType ? resources.find(({ name }) => name.endsWith("-join")) : component;
         return made?.operation === "create" ? "joins" : "stays";

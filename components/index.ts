@@ -2,7 +2,12 @@
 
 export { ConfigError } from "../config/validation/configError";
 export { KubeadmCluster, type KubeadmClusterArgs } from "./cluster/cluster";
+export { FirstMaster } from "./cluster/firstMaster";
 export type { LateClusterArgs } from "./cluster/lateAddresses";
 export { refuseUnsupportedUpgrade } from "./cluster/versionSkew";
+export { ExternalEtcd } from "./etcd/externalEtcd";
+export { LoadBalancer } from "./loadBalancer/loadBalancer";
+export { JoiningMaster } from "./nodes/joiningMaster";
+export { Worker } from "./nodes/worker";
 export { lastOutputs } from "./pulumi/lastOutputs";
 export { traceErrorsOnly } from "./pulumi/stackTraces";

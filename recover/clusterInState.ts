@@ -104,7 +104,7 @@ export function findHost(clusters: ClusterInState[], from: string, kind: "master
     return found[0];
 }
 
-/** The commands of a step, and their stdin. Only a `remote.Command` of version 0.2.0 has `create` and `stdin`. */
+/** The commands of a step, and their stdin. Only a `remote.Command` has `create` and `stdin`. */
 interface StepState {
     connection: Connection;
     create: string;
@@ -113,7 +113,7 @@ interface StepState {
     lastStdin: string;
 }
 
-/** A worker has no component, except with user-provided CAs. */
+/** In a state before version 0.3.0, a worker can lack its component. */
 function workersOf(cluster: string, parent: string, resources: Resource[]): HostInState[] {
     const groups = resources.filter((one) => one.parent === parent && one.type === workerType).map(({ urn }) => urn);
     const steps = resources.filter((one) => one.parent && [parent, ...groups].includes(one.parent));

@@ -47,7 +47,7 @@ export function withoutNodes(exported: string, cluster: string, names: string[])
                 return isOf(parent, [""]);
             case loadBalancerType:
                 return isOf(parent, ["-lb"]);
-            default: // most workers have no component
+            default: // before version 0.3.0, most workers have no component
                 // Restored data may have to be encrypted again.
                 if (urn.endsWith(`::${cluster}-encryption`)) {
                     return true;

@@ -16,12 +16,13 @@ import { loggingRequests } from "../hostFiles/auditPolicy";
 import { maintainedVersion } from "../hostFiles/maintainCommand";
 import { apiServerAddress } from "../hostFiles/nginxConfiguration";
 import { refusingRevokedNodes } from "../hostFiles/revocation";
+import type { LoadBalancer } from "../loadBalancer/loadBalancer";
 import { LoadBalancers } from "../loadBalancer/loadBalancers";
-import { byName } from "../nodes/byName";
+import { byName, keyedByName } from "../nodes/byName";
 import { upgradeContainerd } from "../nodes/containerdUpgrade";
 import { watchHosts } from "../nodes/hostStates";
+import { certificatesEnd, JoiningMaster, reversedUpgrade } from "../nodes/joiningMaster";
 import { removeLostNodes } from "../nodes/lostHost";
-import { certificatesEnd, Master, reversedUpgrade } from "../nodes/master";
 import { allAtOnce, inBatches, oneAtATime } from "../nodes/rollout";
 import { UpgradeGates } from "../nodes/upgradeGates";
 import { Worker } from "../nodes/worker";
@@ -36,10 +37,10 @@ import { followRename } from "../pulumi/followRename";
 import { requirePlugin } from "../pulumi/requirePlugin";
 import { SshAccess } from "../ssh/sshAccess";
 import { Adoption } from "./adoption";
-import { ClusterInit } from "./clusterInit";
 import { checkedRecord } from "./clusterRecord";
 import { guardDeletion } from "./deletionGuard";
 import { encryptAgain } from "./encryptionRollout";
+import { FirstMaster } from "./firstMaster";
 import { knownAddresses, type LateClusterArgs } from "./lateAddresses";
 import { reportProgress } from "./progress";
 import { batchSize, upgradeOrder } from "./upgradeOrder";
@@ -75,6 +76,14 @@ export class KubeadmCluster extends pulumi.ComponentResource {
     readonly kept: KeptSettings;
     /** The administrator's kubeconfig, a secret. */
     readonly kubeconfig: pulumi.Output<string>;
+    /** Runs `kubeadm init` on one of `masters`. */
+    readonly firstMaster: FirstMaster;
+    /** By the host's name. A resource that depends on a node is created after it has joined, and deleted before it leaves. */
+    readonly masters: Record<string, JoiningMaster>;
+    readonly workers: Record<string, Worker>;
+    readonly loadBalancers: Record<string, LoadBalancer>;
+    /** Only with `etcd.topology: external`. */
+    readonly externalEtcd?: ExternalEtcd;
     private readonly addons: Addons;
 
     /**
@@ -107,7 +116,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
             pulumi.log.warn(warning, this);
         }
 
-        const init = new ClusterInit(name, plan, child);
+        const init = new FirstMaster(name, plan, child);
         const wholeCluster = init.id;
         const record = checkedRecord(this, resources, plan).catch(throwWithFixedMessage);
         record.catch(() => {}); // the outputs report it, but may begin to wait for it later
@@ -124,7 +133,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         const context = { cluster: name, clusterId, wholeCluster, plan, access, pki, gates, repairs, encryption };
 
         // Prepare every host. Nothing here needs the cluster.
-        const masters = plan.masters.map((host) => new Master({ ...context, host }, init.record, child));
+        const masters = plan.masters.map((host) => new JoiningMaster({ ...context, host }, init.record, child));
         const workers = plan.workers.map((host) => new Worker({ ...context, host }, child));
         const loadBalancers = new LoadBalancers(
             { ...context, first: init.backEndOf(masters), after: adoption?.inspected },
@@ -218,6 +227,11 @@ export class KubeadmCluster extends pulumi.ComponentResource {
             .apply(
                 (commands) => newest(commands.flatMap((one) => maintainedVersion(one) ?? [])) ?? plan.kubernetesVersion,
             );
+        this.firstMaster = init;
+        this.masters = keyedByName(masters);
+        this.workers = keyedByName(workers);
+        this.loadBalancers = keyedByName(loadBalancers.all);
+        this.externalEtcd = etcd;
         this.upgradeOrder = upgradeOrder(plan);
         this.endpoint = plan.endpoint;
         this.kept = keptSettings(plan);

@@ -5,8 +5,8 @@ import { etcdEndpoints, lostMembers, memberEndpoint } from "../hostFiles/etcdEnd
 import { initPeers } from "../hostFiles/initPeers";
 import type { ClusterContext } from "../nodes/clusterContext";
 import { InitHost } from "../nodes/initHost";
+import type { JoiningMaster } from "../nodes/joiningMaster";
 import { LostHost } from "../nodes/lostHost";
-import type { Master } from "../nodes/master";
 import { oneAtATime, type Rollout } from "../nodes/rollout";
 import type { Ends } from "../pki/certificateWarnings";
 import { externalEtcdType } from "../pulumi/clusterTypes";
@@ -16,7 +16,7 @@ import { EtcdMember } from "./etcdMember";
 
 export interface ExternalEtcdArgs extends ClusterContext {
     /** Each master is prepared before etcd changes: it refuses a different topology for an existing cluster. */
-    masters: Master[];
+    masters: JoiningMaster[];
 }
 
 /** etcd on dedicated hosts. One member initializes it, the others join one after another. */
@@ -77,7 +77,7 @@ export class ExternalEtcd extends pulumi.ComponentResource {
      * update, when no API server uses them.
      * @param mastersJoined the masters' joins
      */
-    publishEndpoints(masters: Master[], mastersJoined: Rollout<Master>): void {
+    publishEndpoints(masters: JoiningMaster[], mastersJoined: Rollout<JoiningMaster>): void {
         const { plan } = this.args;
         const lost = lostMembers(plan).map(memberEndpoint);
         const files = [listFile("etcd-endpoints", etcdEndpoints(plan) ?? []), listFile("etcd-lost", lost)];

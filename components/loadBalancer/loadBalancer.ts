@@ -7,7 +7,7 @@ import { roster } from "../hostFiles/inventory";
 import { keepalivedConfiguration } from "../hostFiles/keepalivedConfiguration";
 import { type BackEnd, nginxConfiguration } from "../hostFiles/nginxConfiguration";
 import type { ClusterContext } from "../nodes/clusterContext";
-import type { Master } from "../nodes/master";
+import type { JoiningMaster } from "../nodes/joiningMaster";
 import type { Pki } from "../pki/pki";
 import { loadBalancerType } from "../pulumi/clusterTypes";
 import { Host } from "../ssh/host";
@@ -70,7 +70,7 @@ export class LoadBalancer extends pulumi.ComponentResource {
      * Makes these masters the backends.
      * @param after the masters' joins
      */
-    setBackEnds(masters: Master[], after: pulumi.Resource[]): HostStep {
+    setBackEnds(masters: JoiningMaster[], after: pulumi.Resource[]): HostStep {
         return this.host.step("back-ends", [this.nginxFile(masters.map(({ backEnd }) => backEnd))], {
             parent: this,
             dependsOn: [this.ready, ...after],

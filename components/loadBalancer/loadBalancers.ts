@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
-import type { Master } from "../nodes/master";
+import type { JoiningMaster } from "../nodes/joiningMaster";
 import { oneAtATime } from "../nodes/rollout";
 import type { HostStep } from "../ssh/hostStep";
 import { LoadBalancer, type LoadBalancerArgs } from "./loadBalancer";
@@ -11,7 +11,7 @@ export class LoadBalancers {
     /** Afterwards every load balancer forwards to the master that initializes, and one has the virtual IP address. */
     readonly ready: HostStep[];
 
-    private readonly all: LoadBalancer[];
+    readonly all: LoadBalancer[];
 
     constructor(
         private readonly args: Omit<LoadBalancerArgs, "host">,
@@ -29,7 +29,7 @@ export class LoadBalancers {
      * Makes these masters the backends of one load balancer after another.
      * @param after the masters' joins
      */
-    setBackEnds(masters: Master[], after: pulumi.Resource[]): HostStep[] {
+    setBackEnds(masters: JoiningMaster[], after: pulumi.Resource[]): HostStep[] {
         return oneAtATime(this.all, (balancer, earlier) => balancer.setBackEnds(masters, [...after, ...earlier])).all;
     }
 

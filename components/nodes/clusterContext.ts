@@ -3,7 +3,7 @@ import type { ClusterPlan } from "../../config/clusterPlan";
 import type { Pki } from "../pki/pki";
 import type { SshAccess } from "../ssh/sshAccess";
 import type { Repairs } from "./hostStates";
-import type { Master } from "./master";
+import type { JoiningMaster } from "./joiningMaster";
 import type { UpgradeGates } from "./upgradeGates";
 
 /** Arguments that the components of all hosts need. */
@@ -24,6 +24,6 @@ export interface ClusterContext {
 
 /** A step that changes the whole cluster. It runs on one master. */
 export interface ClusterStepArgs extends Pick<ClusterContext, "cluster" | "plan" | "pki"> {
-    on: Master;
+    on: JoiningMaster;
     after: pulumi.Resource[];
 }

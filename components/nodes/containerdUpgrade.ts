@@ -1,5 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { Master } from "./master";
+import type { JoiningMaster } from "./joiningMaster";
 import { oneAtATime } from "./rollout";
 import type { Worker } from "./worker";
 
@@ -8,7 +8,7 @@ import type { Worker } from "./worker";
  * Nodes with 2.x do not change.
  * @param after every node has joined, and the load balancer forwards to every master
  */
-export function upgradeContainerd(masters: Master[], workers: Worker[], after: pulumi.Resource[]): void {
+export function upgradeContainerd(masters: JoiningMaster[], workers: Worker[], after: pulumi.Resource[]): void {
     const upgraded = oneAtATime(masters, (master, earlier) => master.upgradeContainerd([...after, ...earlier]));
     oneAtATime(workers, (worker, earlier) => worker.upgradeContainerd([...after, ...upgraded.all, ...earlier]));
 }

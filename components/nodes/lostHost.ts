@@ -3,11 +3,11 @@ import type { LostHostPlan } from "../../config/clusterPlan";
 import { nodeAddress } from "../../config/schema/nodeAddress";
 import type { DeliveredFile } from "../hostFiles/delivery";
 import { shellSettings } from "../hostFiles/hostSettings";
-import { etcdMemberType, formerIdentity, masterType } from "../pulumi/nodeTypes";
+import { etcdMemberType, formerIdentity, masterType, workerType } from "../pulumi/nodeTypes";
 import type { Host } from "../ssh/host";
 import { HostStep } from "../ssh/hostStep";
 import type { ClusterStepArgs } from "./clusterContext";
-import type { Master } from "./master";
+import type { JoiningMaster } from "./joiningMaster";
 import { NodeComponent } from "./nodeComponent";
 
 export interface LostHostArgs {
@@ -23,7 +23,7 @@ export interface LostHostArgs {
 }
 
 /** Types of the hosts' components. If they changed, the old resources would be deleted, which connects to the host. */
-const types = { master: masterType, etcd: etcdMemberType };
+const types = { master: masterType, worker: workerType, etcd: etcdMemberType };
 
 /** Resources whose delete runs on a host that leaves. */
 const last = { master: ["host", "node"], worker: ["host", "node"], etcd: ["reset", "leave-etcd"] };
@@ -44,9 +44,9 @@ export class LostHost {
         const name = `${cluster}-${host.name}`;
         const { role } = host;
         this.revoked = host.revoked;
-        const parent = role === "worker" ? opts.parent : new NodeComponent(types[role], name, opts);
+        const parent = new NodeComponent(types[role], name, opts);
         for (const resource of [...last[role], "hold", "leave-hold"]) {
-            const aliases = role === "etcd" ? [] : formerIdentity(role, name, resource, parent);
+            const aliases = formerIdentity(role, name, resource);
             keepWithoutCommands(`${name}-${resource}`, host.name, { parent, aliases });
         }
         const settings = {
@@ -81,7 +81,7 @@ export function keepWithoutCommands(resource: string, host: string, opts: pulumi
 
 /** Removes the nodes that are marked as lost from the cluster. */
 export function removeLostNodes(
-    { cluster, plan, pki, by, after }: Omit<ClusterStepArgs, "on"> & { by: Master },
+    { cluster, plan, pki, by, after }: Omit<ClusterStepArgs, "on"> & { by: JoiningMaster },
     opts: pulumi.ComponentResourceOptions,
 ): LostHost[] {
     const step = { survivor: by.host, step: "forget" as const, files: pki.administratorFiles };

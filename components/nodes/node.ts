@@ -13,6 +13,7 @@ import { formerIdentity } from "../pulumi/nodeTypes";
 import { Host } from "../ssh/host";
 import type { HostStep } from "../ssh/hostStep";
 import type { ClusterContext } from "./clusterContext";
+import { NodeComponent } from "./nodeComponent";
 
 export interface ClusterNodeArgs extends ClusterContext {
     host: NodeConfig;
@@ -21,8 +22,8 @@ export interface ClusterNodeArgs extends ClusterContext {
 /** Differences between masters and workers. */
 export interface NodeKind {
     role: "master" | "worker";
-    /** The component that contains the node's resources. */
-    parent?: pulumi.Resource;
+    /** Certificates and kubeconfigs for `kubeadm init`. Default: kubeadm makes them. */
+    given?: pulumi.Output<DeliveredFile[]>;
     /** Scripts that the host needs. Default: all. */
     scripts?: string[];
     /** The configuration file for `kubeadm join`. */
@@ -46,17 +47,24 @@ export interface NodeKind {
  * Existing nodes are changed one after another, workers in batches.
  * When a host is removed from the configuration, it first leaves the cluster (`leave`), then it is cleaned (`reset`).
  */
-export abstract class ClusterNode {
+export abstract class ClusterNode extends NodeComponent {
     readonly host: Host;
     /** The host as the configuration describes it. */
     readonly config: NodeConfig;
     /** Installs packages, container runtime and kubelet. When this resource is deleted, the host is reset. */
     readonly prepared: HostStep;
+    protected readonly kind: NodeKind;
 
+    /** @param kindOf gets this component, as the parent of the node's certificates */
     constructor(
+        type: string,
         protected readonly args: ClusterNodeArgs,
-        protected readonly kind: NodeKind,
+        kindOf: (parent: pulumi.Resource) => NodeKind,
+        opts: pulumi.ComponentResourceOptions,
     ) {
+        super(type, `${args.cluster}-${args.host.name}`, opts);
+        const kind = kindOf(this);
+        this.kind = kind;
         const { cluster, clusterId, plan, host, access, pki, repairs } = args;
         this.host = new Host(host.name, {
             cluster,
@@ -85,7 +93,7 @@ export abstract class ClusterNode {
                 ]),
             { ...this.optionsOf("host"), delete: "reset", resource: "host", scripts: kind.scripts },
         );
-        this.host.hold("reset", { parent: kind.parent, dependsOn: this.prepared });
+        this.host.hold("reset", { parent: this, dependsOn: this.prepared });
     }
 
     /**
@@ -113,7 +121,7 @@ export abstract class ClusterNode {
             // The host refuses this delete. A replacement would record pending changes as done, and not apply them.
             deleteBeforeReplace: true,
         });
-        this.host.holdMembership(maintained, this.args.wholeCluster, this.kind.parent);
+        this.host.holdMembership(maintained, this.args.wholeCluster, this);
         gates.after(this.config.name, maintained);
         return maintained;
     }
@@ -125,7 +133,7 @@ export abstract class ClusterNode {
     upgradeContainerd(after: pulumi.Resource[]): HostStep {
         const resource = `${this.args.cluster}-${this.config.name}-containerd`;
         return this.host.stepOnce(resource, "maintain", this.maintainFiles(), {
-            parent: this.kind.parent,
+            parent: this,
             dependsOn: after,
         });
     }
@@ -209,8 +217,8 @@ export abstract class ClusterNode {
     private optionsOf(resource: string): pulumi.CustomResourceOptions {
         const { kind, args } = this;
         return {
-            parent: kind.parent,
-            aliases: formerIdentity(kind.role, `${args.cluster}-${args.host.name}`, resource, kind.parent),
+            parent: this,
+            aliases: formerIdentity(kind.role, `${args.cluster}-${args.host.name}`, resource),
         };
     }
 }

@@ -1,10 +1,22 @@
 import * as pulumi from "@pulumi/pulumi";
+import { workerType } from "../pulumi/nodeTypes";
+import { stepTypes } from "../pulumi/pluginTypes";
 
 /** Groups the resources of one host. */
 export class NodeComponent extends pulumi.ComponentResource {
     /** @param type one of components/pulumi/nodeTypes.ts */
     constructor(type: string, name: string, opts: pulumi.ComponentResourceOptions) {
-        super(type, name, {}, opts);
+        const transformations = type === workerType ? [stepsMovedFrom(opts.parent)] : [];
+        super(type, name, {}, pulumi.mergeOptions(opts, { transformations }));
         this.registerOutputs({});
     }
+}
+
+/** States before version 0.3.0 can have a worker's steps directly below the cluster. Without aliases, the worker would leave. */
+function stepsMovedFrom(parent: pulumi.Resource | undefined): pulumi.ResourceTransformation {
+    return ({ type, props, opts }) => {
+        const aliases = (opts.aliases ?? []) as pulumi.Alias[];
+        const moved = [{}, ...aliases].map((alias) => ({ ...alias, parent }));
+        return stepTypes.includes(type) ? { props, opts: { ...opts, aliases: [...aliases, ...moved] } } : undefined;
+    };
 }

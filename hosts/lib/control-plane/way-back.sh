@@ -20,7 +20,7 @@ is_taken_back() {
 
 # Prints a line if the upgrade to another version has begun on this master and has not ended. If the engine was killed
 # meanwhile, Pulumi's state has the previous inputs of its step `maintain`, which would not run again. So this line is
-# passed to that step (components/nodes/master.ts). The time makes it differ from that of an earlier way back.
+# passed to that step (components/nodes/joiningMaster.ts). The time makes it differ from that of an earlier way back.
 report_reversal() {
   if upgrade_begun && [ "$(begun_version)" != "$KUBERNETES_VERSION" ]; then echo "reversed=$(date --utc +%FT%TZ)"; fi
 }
