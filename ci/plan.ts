@@ -1,6 +1,10 @@
 import { basename } from "node:path";
 import { z } from "zod";
 import { maintainedVersion } from "../components/hostFiles/maintainCommand";
+import { clusterType } from "../components/pulumi/clusterTypes";
+import { attemptSuffix, stashType } from "../components/pulumi/pluginTypes";
+
+const stepFiles = z.record(z.string(), z.unknown()).optional().catch(undefined);
 
 /**
  * The fields that are read from a resource's state. Of its inputs and outputs, only a step's command and its files are
@@ -10,7 +14,11 @@ const state = z.object({
     parent: z.string().optional(),
     retainOnDelete: z.boolean().optional(),
     inputs: z
-        .object({ update: z.unknown(), files: z.record(z.string(), z.unknown()).optional().catch(undefined) })
+        .object({
+            update: z.unknown(),
+            files: stepFiles,
+            input: z.object({ files: stepFiles }).optional().catch(undefined),
+        })
         .partial()
         .default({}),
 });
@@ -75,23 +83,35 @@ export function readPlan(text: string): Plan {
     if (steps.length === 0) {
         throw new Error("The plan is incomplete: it has no step, not even the stack.");
     }
+    const attempts = new Map(steps.filter(({ urn }) => isAttempt(urn)).map((one) => [partsOfUrn(one.urn).name, one]));
     // With --refresh, the plan begins with one such step for each resource.
     const resources = steps
-        .filter(({ op }) => op !== "refresh")
+        .filter(({ op, urn }) => op !== "refresh" && !isAttempt(urn))
         .map(({ op, urn, oldState, newState, diffReasons }) => {
             const { types, name } = partsOfUrn(urn);
             const parent = (newState ?? oldState)?.parent;
+            // The files of a Command are in the record of its attempt.
+            const attempt = attempts.get(name + attemptSuffix);
+            const changes = changesOf(
+                oldState && { ...oldState.inputs, ...attempt?.oldState?.inputs.input },
+                newState && { ...newState.inputs, ...attempt?.newState?.inputs.input },
+            );
             return {
                 operation: op,
                 types,
                 name,
                 parent: parent === undefined ? undefined : partsOfUrn(parent).name,
-                changed: diffReasons ?? changesOf(oldState?.inputs, newState?.inputs),
+                changed: attempt ? changes : (diffReasons ?? changes),
                 retained: oldState?.retainOnDelete ?? false,
                 versions: { old: versionIn(oldState), new: versionIn(newState) },
             };
         });
     return { stack: partsOfUrn(steps[0].urn).stack, resources, unchanged: changeSummary.same ?? 0 };
+}
+
+function isAttempt(urn: string): boolean {
+    const { types, name } = partsOfUrn(urn);
+    return types.includes(clusterType) && types.includes(stashType) && name.endsWith(attemptSuffix);
 }
 
 /** A step's plugin cannot name the changed inputs. Returns "command" if that changes, and names of files. */

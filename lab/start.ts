@@ -7,8 +7,9 @@ import { ensure, pulumiPieces } from "../toolchain/ensure";
 import { helpIfAsked } from "../toolchain/parseRequest";
 import { pieceNamed, piecePlaces } from "../toolchain/piecePlaces";
 import { pieces } from "../toolchain/pieces";
-import { projectFolder } from "../toolchain/projectState";
+import { devStackFile, projectFolder, stateFolder } from "../toolchain/projectState";
 import { runMain } from "../toolchain/runMain";
+import { keepPluginRunner } from "./devRunner";
 import { Lab } from "./lab";
 import { defaultHosts } from "./labHosts";
 import { Machine } from "./machine";
@@ -41,6 +42,9 @@ async function main(): Promise<void> {
     await stage("Toolchain", () => ensure(...toolchain));
     await stage("Lab", () => lab.up(defaultHosts, console.log));
     await npmRun("pulumi", ["stack", "select", "dev", "--create"]);
+    if (keepPluginRunner(devStackFile, join(stateFolder(), "pulumi/.pulumi/stacks/kubeadm-ha/dev.json"))) {
+        console.log("Pulumi.dev.yaml now has 'runner: plugin', with which this cluster was created (docs/runners.md).");
+    }
     await stage("Cluster", () => npmRun("pulumi", ["up", "--yes", "--skip-preview"]));
     await stage("Nodes become Ready", () =>
         npmRun("kubectl", ["wait", "--for=condition=Ready", "nodes", "--all", "--timeout=300s"]),

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import type { Unwrap } from "@pulumi/pulumi";
 import { unknownValue } from "@pulumi/pulumi/runtime/rpc";
-import { filesIn } from "../components/hostFiles/delivery";
+import { filesForPreview } from "../components/hostFiles/filesForPreview";
 import { shortDigest } from "../components/hostFiles/shortDigest";
 import { NotReached } from "../components/ssh/hostRunner";
 import type { HostStepArgs } from "../components/ssh/hostStep";
@@ -61,7 +61,7 @@ export const hostStep: Operations = {
         return { id, outs: stateOf(inputs, checked, stdout) };
     },
 
-    /** In a state of version 0.2.0, the resource is a `remote.Command`. Its command runs only if it has changed. */
+    /** The state can be that of a `remote.Command`. Its command runs only if it has changed. */
     async update(id: string, urn: string, state: State & Inputs, checked: Checked) {
         const inputs = taken(urn);
         const { connection, update, stdin, once } = inputs;
@@ -121,21 +121,9 @@ function checkedOf(inputs: Inputs): Checked {
     return { update, digest: digestOf(inputs), hostKey: keyOf(connection), ...(!once && { files: filesOf(inputs) }) };
 }
 
-/**
- * What previews show of the files in stdin, by path: the text if all users of the host can read it, otherwise a digest. If
- * there are secrets in stdin, there are only digests, and none of files that only root can read.
- */
-function filesOf({ stdin = "", brief }: Inputs): unknown {
+function filesOf({ stdin = "", brief = false }: Inputs): unknown {
     const text = revealed(stdin) as string;
-    if (text === unknownValue) {
-        return unknownValue;
-    }
-    const isSecret = text !== stdin;
-    const files = filesIn(text).filter(({ mode }) => !isSecret || mode === "0644");
-    const isShort = (mode: string) => brief || isSecret || mode !== "0644";
-    return Object.fromEntries(
-        files.map(({ path, mode, content }) => [path, isShort(mode) ? shortDigest(content) : content]),
-    );
+    return text === unknownValue ? unknownValue : filesForPreview(text, { brief, isSecret: text !== stdin });
 }
 
 /** Leaves out the comment, because the same key can be in the configuration and in `known_hosts`. */

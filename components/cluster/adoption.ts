@@ -5,6 +5,7 @@ import type { PkiImport } from "../pki/pkiSource";
 import { Host } from "../ssh/host";
 import type { HostStep } from "../ssh/hostStep";
 import type { SshAccess } from "../ssh/sshAccess";
+import type { StepRunner } from "../ssh/stepRunner";
 
 export interface AdoptionArgs {
     /** Name of the cluster, with which the names of all resources begin. */
@@ -12,6 +13,8 @@ export interface AdoptionArgs {
     clusterId: pulumi.Output<string>;
     plan: ClusterPlan;
     access: SshAccess;
+    /** Default: this project's plugin. */
+    runner?: StepRunner;
 }
 
 /**
@@ -26,12 +29,12 @@ export class Adoption extends pulumi.ComponentResource {
 
     constructor(
         name: string,
-        { cluster, clusterId, plan, access }: AdoptionArgs,
+        { cluster, clusterId, plan, access, runner }: AdoptionArgs,
         opts: pulumi.ComponentResourceOptions,
     ) {
         super("kubeadm:index:Adoption", name, {}, opts);
         const adopted = plan.masters.filter(({ adopt }) => adopt);
-        const hosts = adopted.map((master) => new Host(master.name, { cluster, clusterId, access }));
+        const hosts = adopted.map((master) => new Host(master.name, { cluster, clusterId, access, runner }));
         this.inspected = hosts.map((host, index) =>
             // After the adoption the cluster matches the configuration, so its earlier settings do not matter.
             host.firstStepOnce("inspect", inspectionFiles(plan, adopted[index], index === 0), { parent: this }),

@@ -34,15 +34,18 @@ import { clusterType } from "../pulumi/clusterTypes";
 import { keepSecretsOutOfDebugLog } from "../pulumi/debugLog";
 import { throwWithFixedMessage } from "../pulumi/fixedMessage";
 import { followRename } from "../pulumi/followRename";
-import { requirePlugin } from "../pulumi/requirePlugin";
+import { hideFields } from "../pulumi/hideFields";
+import { commandRunner } from "../ssh/commandRunner";
 import { SshAccess } from "../ssh/sshAccess";
+import { pluginRunner } from "../ssh/stepRunner";
 import { Adoption } from "./adoption";
-import { checkedRecord } from "./clusterRecord";
 import { guardDeletion } from "./deletionGuard";
 import { encryptAgain } from "./encryptionRollout";
 import { FirstMaster } from "./firstMaster";
 import { knownAddresses, type LateClusterArgs } from "./lateAddresses";
 import { reportProgress } from "./progress";
+import { chooseRunner, commandRunnerWarnings } from "./runnerChoice";
+import { checkState } from "./stateCheck";
 import { batchSize, upgradeOrder } from "./upgradeOrder";
 
 export interface KubeadmClusterArgs extends ClusterConfig, SshSecrets {
@@ -107,30 +110,47 @@ export class KubeadmCluster extends pulumi.ComponentResource {
     constructor(name: string, args: KubeadmClusterArgs, opts?: pulumi.ComponentResourceOptions) {
         keepSecretsOutOfDebugLog();
         const { plan, access, etcdClientKey, s3SecretAccessKey } = planArgs(name, args);
-        requirePlugin();
+        const runnerName = chooseRunner(plan);
         const resources: pulumi.Resource[] = [];
         const transformations = [...(opts?.transformations ?? []), followRename, collectInto(resources)];
         super(clusterType, name, {}, { ...opts, transformations });
         const child = { parent: this };
-        for (const warning of plan.warnings) {
+        for (const warning of [
+            ...plan.warnings,
+            ...(runnerName === "command" ? commandRunnerWarnings(plan, access) : []),
+        ]) {
             pulumi.log.warn(warning, this);
         }
 
         const init = new FirstMaster(name, plan, child);
         const wholeCluster = init.id;
-        const record = checkedRecord(this, resources, plan).catch(throwWithFixedMessage);
-        record.catch(() => {}); // the outputs report it, but may begin to wait for it later
+        const checked = checkState(this, { name, config: args, plan, runnerName, init, resources }).catch(
+            throwWithFixedMessage,
+        );
+        checked.catch(() => {}); // the outputs report it, but may begin to wait for it later
         // Every step needs the id, so none runs before this check.
-        const clusterId = init.id.result.apply((id) => record.then(() => id));
+        const clusterId = init.id.result.apply((id) => checked.then(() => id));
+        const runner = runnerName === "plugin" ? pluginRunner : commandRunner(checked.then(({ state }) => state));
         const adoption = plan.adopted
-            ? new Adoption(`${name}-adoption`, { cluster: name, clusterId, plan, access }, child)
+            ? new Adoption(`${name}-adoption`, { cluster: name, clusterId, plan, access, runner }, child)
             : undefined;
         const pki = new Pki(`${name}-pki`, { plan, etcdClientKey, importFrom: adoption?.source }, child);
         this.kubeconfig = pki.adminKubeconfig(plan.endpoint);
         const gates = new UpgradeGates(name, plan, this.kubeconfig, child);
         const repairs = watchHosts(name, plan, access, child);
         const encryption = encryptionKeys(name, plan, child);
-        const context = { cluster: name, clusterId, wholeCluster, plan, access, pki, gates, repairs, encryption };
+        const context = {
+            cluster: name,
+            clusterId,
+            wholeCluster,
+            plan,
+            access,
+            runner,
+            pki,
+            gates,
+            repairs,
+            encryption,
+        };
 
         // Prepare every host. Nothing here needs the cluster.
         const masters = plan.masters.map((host) => new JoiningMaster({ ...context, host }, init.record, child));
@@ -187,10 +207,11 @@ export class KubeadmCluster extends pulumi.ComponentResource {
             worker.reconcile(initialized, [...reachable, ...mastersReconciled.all, ...kubeadmAddons, ...earlier]),
         );
         const workersJoined = allAtOnce(workers, (worker) => worker.join([...beforeJoins, granted]));
-        reportProgress(this, name, {
+        const counted = {
             prepared: [...masters, ...workers].map(({ prepared }) => prepared),
             joined: [...mastersJoined.all, ...workersJoined.all],
-        });
+        };
+        reportProgress(this, name, counted, runnerName === "plugin" ? undefined : async () => []);
         publishCaBundle({ ...context, on, after: afterMasters });
         encryptAgain({ ...context, on, after: [...afterMasters, ...mastersJoined.all] }, child);
 
@@ -232,6 +253,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         this.workers = keyedByName(workers);
         this.loadBalancers = keyedByName(loadBalancers.all);
         this.externalEtcd = etcd;
+        [init, ...masters, ...workers, ...loadBalancers.all, ...(etcd ? [etcd] : [])].forEach(hideFields);
         this.upgradeOrder = upgradeOrder(plan);
         this.endpoint = plan.endpoint;
         this.kept = keptSettings(plan);
@@ -255,7 +277,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         const guarded = [...resources, ...this.addons.podNetwork];
         guardDeletion({ ...context, on: on.host, resources: guarded, protect: plan.protect }, child);
         // Settings that the masters have refused must not become the ones that later runs insist on.
-        const accepted = pulumi.all(mastersJoined.all.map(({ urn }) => urn)).apply(() => record);
+        const accepted = pulumi.all(mastersJoined.all.map(({ urn }) => urn)).apply(async () => (await checked).record);
         this.registerOutputs({ endpoint: this.endpoint, kubeconfig: this.kubeconfig, record: accepted });
     }
 

@@ -4,7 +4,7 @@ import type { ClusterPlan } from "../../config/clusterPlan";
 import { changeMistakes, changeWarnings, type SettingsRecord, settingsRecord } from "../../config/settingChanges";
 import { ConfigError } from "../../config/validation/configError";
 import { irreplaceableOutput } from "../pulumi/irreplaceable";
-import { lastResourceOutputs, type ResourceOutputs } from "../pulumi/lastOutputs";
+import type { ResourceOutputs } from "../pulumi/lastOutputs";
 import { resolved } from "../pulumi/resolved";
 
 /** Raise it if earlier code would harm a cluster whose state this code has written. */
@@ -34,11 +34,8 @@ export async function checkedRecord(
     cluster: pulumi.Resource,
     resources: pulumi.Resource[],
     plan: ClusterPlan,
+    state: ResourceOutputs,
 ): Promise<ClusterRecord> {
-    const state = await lastResourceOutputs().catch(({ message }: Error): ResourceOutputs => {
-        pulumi.log.warn(`The state cannot be read, so only the hosts check for replaced keys: ${message}`, cluster);
-        return {};
-    });
     const record = state[await resolved(cluster.urn)]?.outputs?.record as ClusterRecord | undefined;
     if (record && record.format > stateFormat) {
         throw new pulumi.RunError(

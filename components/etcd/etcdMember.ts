@@ -43,8 +43,8 @@ export class EtcdMember extends pulumi.ComponentResource {
         opts: pulumi.ComponentResourceOptions,
     ) {
         super(etcdMemberType, `${args.cluster}-${args.host.name}`, {}, opts);
-        const { cluster, clusterId, plan, host, access, pki, repairs } = args;
-        this.host = new Host(host.name, { cluster, clusterId, access, repairs: repairs[host.name] });
+        const { cluster, clusterId, plan, host, access, runner, pki, repairs } = args;
+        this.host = new Host(host.name, { cluster, clusterId, access, runner, repairs: repairs[host.name] });
         this.config = host;
         this.endpoint = memberEndpoint(host);
         this.prepared = this.host.firstStep(

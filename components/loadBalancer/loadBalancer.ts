@@ -43,9 +43,9 @@ export class LoadBalancer extends pulumi.ComponentResource {
         opts: pulumi.ComponentResourceOptions,
     ) {
         super(loadBalancerType, `${args.cluster}-${args.host.name}`, {}, opts);
-        const { cluster, clusterId, plan, host, access, pki, repairs } = args;
+        const { cluster, clusterId, plan, host, access, runner, pki, repairs } = args;
         this.config = host;
-        this.host = new Host(host.name, { cluster, clusterId, access, repairs: repairs[host.name] });
+        this.host = new Host(host.name, { cluster, clusterId, access, runner, repairs: repairs[host.name] });
         this.installed = this.host.firstStep(
             "install-load-balancer",
             pki.clusterFile.apply((clusterFile) => [clusterFile, hostSettings(host.name, "load-balancer", plan)]),

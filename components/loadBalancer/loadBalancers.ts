@@ -20,7 +20,7 @@ export class LoadBalancers {
         const { plan, cluster } = args;
         this.all = plan.loadBalancers.map((host) => new LoadBalancer({ ...args, host }, opts));
         for (const host of plan.lostLoadBalancers) {
-            keepLostLoadBalancer(cluster, host, plan, opts);
+            keepLostLoadBalancer(cluster, host, plan, opts, args.runner);
         }
         this.ready = [...this.all.map(({ ready }) => ready), ...this.shareAddress(opts)];
     }

@@ -2,6 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import type { Pki } from "../pki/pki";
 import type { SshAccess } from "../ssh/sshAccess";
+import type { StepRunner } from "../ssh/stepRunner";
 import type { Repairs } from "./hostStates";
 import type { JoiningMaster } from "./joiningMaster";
 import type { UpgradeGates } from "./upgradeGates";
@@ -15,6 +16,8 @@ export interface ClusterContext {
     wholeCluster: pulumi.Resource;
     plan: ClusterPlan;
     access: SshAccess;
+    /** Default: this project's plugin. */
+    runner?: StepRunner;
     pki: Pki;
     gates: UpgradeGates;
     repairs: Repairs;

@@ -1,8 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { DeliveredFile } from "../hostFiles/delivery";
 import { shellSettings } from "../hostFiles/hostSettings";
+import { resolved } from "../pulumi/resolved";
 import type { Host } from "../ssh/host";
-import { HostStep } from "../ssh/hostStep";
+import type { HostStep } from "../ssh/hostStep";
 import { byName } from "./byName";
 
 export interface InitHostArgs {
@@ -41,6 +42,11 @@ export class InitHost {
         this.recorded = record.output.apply(String);
     }
 
+    /** The recorded host or, in the preview of a new record, the one that it will have. */
+    async name(): Promise<string> {
+        return (await resolved(this.recorded)) ?? this.args.chosen ?? this.args.first;
+    }
+
     /** Reads a value from the recorded host or, if that is not in use any more, from the first host by name. */
     of<C extends InitCandidate, Value>(candidates: C[], read: (candidate: C) => Value): pulumi.Output<Value> {
         return this.recorded.apply((name) =>
@@ -66,7 +72,7 @@ export class InitHost {
         opts: pulumi.CustomResourceOptions,
     ): HostStep {
         const args = this.of(candidates, (one) => one.host.argsOnce(step, files(one)));
-        return new HostStep(
+        return candidates[0].host.runner(
             resource,
             {
                 create: args.apply(({ create }) => pulumi.output(create)),

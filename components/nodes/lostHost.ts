@@ -5,7 +5,8 @@ import type { DeliveredFile } from "../hostFiles/delivery";
 import { shellSettings } from "../hostFiles/hostSettings";
 import { etcdMemberType, formerIdentity, masterType, workerType } from "../pulumi/nodeTypes";
 import type { Host } from "../ssh/host";
-import { HostStep } from "../ssh/hostStep";
+import type { HostStep } from "../ssh/hostStep";
+import { pluginRunner, type StepRunner } from "../ssh/stepRunner";
 import type { ClusterStepArgs } from "./clusterContext";
 import type { JoiningMaster } from "./joiningMaster";
 import { NodeComponent } from "./nodeComponent";
@@ -47,7 +48,7 @@ export class LostHost {
         const parent = new NodeComponent(types[role], name, opts);
         for (const resource of [...last[role], "hold", "leave-hold"]) {
             const aliases = formerIdentity(role, name, resource);
-            keepWithoutCommands(`${name}-${resource}`, host.name, { parent, aliases });
+            keepWithoutCommands(`${name}-${resource}`, host.name, { parent, aliases }, survivor.runner);
         }
         const settings = {
             LOST_NODE: host.name,
@@ -75,8 +76,13 @@ export class LostHost {
  * Keeps a resource whose delete would connect to a lost host, without its commands. So neither this update nor the removal
  * of the host's entry opens a connection.
  */
-export function keepWithoutCommands(resource: string, host: string, opts: pulumi.CustomResourceOptions): void {
-    new HostStep(resource, { connection: { host } }, { ...opts, retainOnDelete: true });
+export function keepWithoutCommands(
+    resource: string,
+    host: string,
+    opts: pulumi.CustomResourceOptions,
+    runner: StepRunner = pluginRunner,
+): void {
+    runner(resource, { connection: { host } }, { ...opts, retainOnDelete: true });
 }
 
 /** Removes the nodes that are marked as lost from the cluster. */

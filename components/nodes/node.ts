@@ -65,11 +65,12 @@ export abstract class ClusterNode extends NodeComponent {
         super(type, `${args.cluster}-${args.host.name}`, opts);
         const kind = kindOf(this);
         this.kind = kind;
-        const { cluster, clusterId, plan, host, access, pki, repairs } = args;
+        const { cluster, clusterId, plan, host, access, runner, pki, repairs } = args;
         this.host = new Host(host.name, {
             cluster,
             clusterId,
             access,
+            runner,
             repairs: repairs[host.name],
             brief: kind.role === "worker", // there may be hundreds
         });

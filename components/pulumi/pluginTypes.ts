@@ -5,6 +5,10 @@ export const hostStepType = "kubeadm-ha:index:HostStep";
 /** Function of the plugin that returns the steps whose hosts it has not reached yet. */
 export const unreachedFunction = "kubeadm-ha:index:unreached";
 
-/** A `remote.Command`. Up to version 0.2.0, every step was one. The PKI of an adopted cluster still is. */
+/** A `remote.Command`. With `runner: command`, every step is one. The PKI of an adopted cluster always is. */
 export const commandType = "command:remote:Command";
 export const stepTypes = [commandType, hostStepType];
+
+/** Type and end of the name of the resource that records a Command's attempts (components/ssh/attempt.ts). */
+export const stashType = "pulumi:index:Stash";
+export const attemptSuffix = "-attempt";

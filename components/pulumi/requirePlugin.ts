@@ -19,10 +19,7 @@ interface Project {
  * @throws RunError that says what to add to Pulumi.yaml
  */
 export function requirePlugin(): void {
-    const project = projectAbove(process.cwd());
-    const isNamed = project?.plugins?.providers?.some(({ name }) => name === plugin) || project?.packages?.[plugin];
-    // A program of the Automation API can run in a folder of another project.
-    if (project?.name !== pulumi.getProject() || isNamed || isInstalled()) {
+    if (hasPlugin()) {
         return;
     }
     throw new pulumi.RunError(
@@ -32,6 +29,14 @@ plugins:
     - name: ${plugin}
       path: ${relative(process.cwd(), join(__dirname, "..", "..", "package"))}`,
     );
+}
+
+/** Whether the project has the plugin. If that cannot be told, it counts as having it. */
+export function hasPlugin(): boolean {
+    const project = projectAbove(process.cwd());
+    const isNamed = project?.plugins?.providers?.some(({ name }) => name === plugin) || project?.packages?.[plugin];
+    // A program of the Automation API can run in a folder of another project.
+    return project?.name !== pulumi.getProject() || Boolean(isNamed) || isInstalled();
 }
 
 function projectAbove(folder: string): Project | undefined {

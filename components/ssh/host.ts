@@ -1,8 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type DeliveredFile, listFile, stepInput } from "../hostFiles/delivery";
 import { allScripts, hostScripts, runStep, unpackAndRun } from "./hostScripts";
-import { HostStep, type HostStepArgs } from "./hostStep";
+import type { HostStep, HostStepArgs } from "./hostStep";
 import type { SshAccess } from "./sshAccess";
+import { pluginRunner, type StepArgs, type StepRunner } from "./stepRunner";
 import { asRoot, type Elevation, stdinFor } from "./sudo";
 
 /** Update command of a join, which runs once. It fails if the host has not joined, and otherwise changes nothing. */
@@ -24,7 +25,7 @@ export interface OnceOptions extends pulumi.CustomResourceOptions {
 }
 
 /** What a step runs, without the host's connection. */
-type Commands = Omit<HostStepArgs, "connection" | "brief">;
+type Commands = Omit<StepArgs, "connection" | "brief">;
 
 export interface FirstStepOptions extends Omit<StepOptions, "deletesFailed"> {
     /** Last part of the resource's name, after the host's name. Default: the step's name. */
@@ -46,6 +47,8 @@ export interface HostArgs {
     /** Name of the cluster, with which the names of all resources begin. */
     cluster: string;
     access: Pick<SshAccess, "connection" | "elevation">;
+    /** Default: this project's plugin. */
+    runner?: StepRunner;
     /** The cluster that the steps are for: a host with a different id refuses them. Default: none, and no host refuses. */
     clusterId?: pulumi.Output<string>;
     /** Number of times that changes by hand were undone. Default: none */
@@ -59,16 +62,18 @@ export interface HostArgs {
  * host. A step is a script in hosts/steps. It checks first, changes only what is needed, and can run again at any time.
  */
 export class Host {
+    readonly runner: StepRunner;
     private readonly elevation: Elevation;
 
     constructor(
         readonly name: string,
         private readonly args: HostArgs,
     ) {
+        this.runner = args.runner ?? pluginRunner;
         this.elevation = args.access.elevation(name);
     }
 
-    /** Runs the first step on a host, and delivers the scripts for all later steps. The state does not have them. */
+    /** Runs the first step on a host, and delivers the scripts for all later steps. */
     firstStep(step: string, files: pulumi.Input<DeliveredFile[]>, opts: FirstStepOptions): HostStep {
         const { delete: last, resource = step, scripts = allScripts(), ...options } = opts;
         const command = asRoot(unpackAndRun(step), this.elevation);
@@ -109,7 +114,11 @@ export class Host {
         const subject = `${this.name} ${last}`;
         const commands = this.repeatable(this.run(`hold ${subject}`), this.stdinOf([]), `release ${subject}`);
         // A replaced hold is in force again before Pulumi deletes the other replaced resources, at the end of the run.
-        return this.command(resource, { ...commands, deletesFailed: true }, { ...opts, deleteBeforeReplace: true });
+        return this.command(
+            resource,
+            { ...commands, deletesFailed: true, atomic: true },
+            { ...opts, deleteBeforeReplace: true },
+        );
     }
 
     /**
@@ -204,11 +213,11 @@ export class Host {
     }
 
     private command(resource: string, commands: Commands, opts: pulumi.CustomResourceOptions): HostStep {
-        return new HostStep(resource, this.complete(commands), opts);
+        return this.runner(resource, this.complete(commands), opts);
     }
 
     /** Adds the host's connection, and what sudo reads from stdin. */
-    private complete({ stdin = "", lastStdin, ...commands }: Commands): HostStepArgs {
+    private complete({ stdin = "", lastStdin, ...commands }: Commands): StepArgs {
         return {
             ...commands,
             stdin: stdinFor(stdin, this.elevation),

@@ -27,7 +27,7 @@ export interface HostStepArgs {
 }
 
 /**
- * A command on a host, which package/hostStep.ts runs. Up to version 0.2.0, it was a `remote.Command`. That keeps all
+ * A command on a host, which package/hostStep.ts runs. It can take the place of a `remote.Command`. That keeps all
  * inputs in the state, and each of them twice: with hundreds of hosts, `pulumi up` would need most of its time to write
  * the state.
  */

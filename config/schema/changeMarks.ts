@@ -30,6 +30,7 @@ const marked: Record<ChangeMark, string[]> = {
         ...below(["pki"], "generation", "rotate", "administrator", "revoked", "external.sign"),
         ...below(["encryption"], "generation", "rotate"),
         "snapshots",
+        "runner",
         "protect",
         "retainDataDays",
         "drift",

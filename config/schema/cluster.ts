@@ -312,6 +312,13 @@ export const clusterConfig = z.strictObject({
     snapshots: snapshots
         .prefault({})
         .describe("Regular snapshots of etcd, on the host of each member that this program sets up."),
+    runner: z
+        .enum(["command", "plugin"])
+        .optional()
+        .describe(
+            "What runs the steps on hosts: `remote.Command`, or this project's plugin. Default: `plugin` if the project has it, otherwise `command`. A cluster cannot change from `plugin` to `command`.",
+        )
+        .meta({ examples: ["command"] }),
     protect: z.boolean().default(false).describe("Makes `pulumi destroy` refuse to delete the cluster."),
     retainDataDays: z
         .int()

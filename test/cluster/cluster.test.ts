@@ -56,6 +56,7 @@ describe("cluster lifecycle", function () {
 
     before(async () => {
         cluster = new LabCluster("test");
+        cluster.runner = "command";
         await cluster.lab.up(["lb", ...three, "w1"]);
     });
     after(() => cluster?.remove());

@@ -8,12 +8,14 @@ import { StandInCluster } from "../support/engine/standInCluster";
 /** Each resource by itself needs hundreds of runs. By default, those with the same expected result share one. */
 const each = process.env.MISTAKES ? new RegExp(process.env.MISTAKES) : undefined;
 
+const runner = process.env.RUNNER ?? "plugin";
+
 const isKey = (urn) => /(::slip-id|-ca|ca-key|service-account-key|encryption-key|snapshot-key)$/.test(urn);
 const isRefused = (urn) => /-(node|leave-etcd|deletion-guard)$/.test(urn);
 const nameOf = (urn) => urn.split("::").at(-1);
 const withOption = (option, urns) => urns.flatMap((urn) => [option, urn]);
 
-describe("mistakes in Pulumi commands, with the engine and the hosts' guards", function () {
+describe(`mistakes in Pulumi commands, with the engine, the hosts' guards and runner: ${runner}`, function () {
     this.timeout(each ? 0 : 600_000);
 
     const saved = ["state", "guarded", "index.ts", "Pulumi.yaml", "Pulumi.slip.yaml"];
@@ -190,6 +192,7 @@ describe("mistakes in Pulumi commands, with the engine and the hosts' guards", f
     function configure(changes = {}) {
         const host = (name, number) => ({ name, host: `127.0.0.${number}`, hostKey: cluster.hosts.hostKey });
         const settings = {
+            runner,
             loadBalancer: undefined,
             loadBalancers: [host("lb", 9), host("lb2", 10)],
             virtualIp: { address: "127.0.0.8" },

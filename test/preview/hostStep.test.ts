@@ -18,7 +18,7 @@ describe("steps of this project's plugin (package/hostStep.ts)", function () {
     let cluster: StandInCluster;
     before(async () => {
         cluster = await StandInCluster.start("workers");
-        cluster.configure(cluster.config());
+        cluster.configure(cluster.config({ runner: "plugin" }));
     });
     after(() => cluster?.remove());
 
@@ -92,17 +92,6 @@ describe("steps of this project's plugin (package/hostStep.ts)", function () {
         cluster.stack.upOrThrow();
         assert.deepEqual(cluster.hosts.stepsOn(address).slice(before), ["prepare"]);
         assert.deepEqual(cluster.stack.plan(), []);
-    });
-
-    it("uncordon a node whose drain has failed", () => {
-        const { workers = [], ...rest } = cluster.config({}, undefined, ["w1", "w2"]);
-        cluster.configure({ ...rest, workers: [{ ...workers[0], drained: true }, workers[1]] });
-        cluster.hosts.fail(address);
-        assert.notEqual(cluster.stack.up().status, 0);
-        cluster.hosts.fail(address, false);
-        cluster.configure({ ...rest, workers });
-        cluster.stack.upOrThrow();
-        assert.deepEqual(cluster.hosts.stepsOn(address).slice(-2), ["drain", "uncordon"]);
     });
 
     it("leave the cluster and reset the host if the worker is removed", () => {

@@ -44,3 +44,22 @@ for (const version of releases) {
         });
     });
 }
+
+for (const version of ["0.1.0", "0.2.0"]) {
+    describe(`a state of version ${version} with runner: command`, function () {
+        this.timeout(300_000);
+
+        let cluster: StandInCluster;
+        after(() => cluster?.remove());
+
+        it("is updated, and no host joins or leaves", async () => {
+            cluster = await stackOfRelease(version);
+            cluster.configure(cluster.config({ runner: "command" }));
+            assert.match(cluster.stack.upOrThrow().output, /No host joins or leaves/);
+            const steps = [10, 11, 12, 13, 21].flatMap((number) => cluster.hosts.stepsOn(`127.0.0.${number}`));
+            assert.ok(steps.includes("prepare"));
+            assert.doesNotMatch(steps.join(), /found|join|leave|reset|remove/);
+            assert.deepEqual(cluster.stack.plan(), []);
+        });
+    });
+}

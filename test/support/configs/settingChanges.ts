@@ -144,6 +144,7 @@ function clusterChanges(): [string, SettingChange][] {
                 ...below("certificates", { renewBeforeDays: 40, warnBeforeDays: 50_000 }),
                 ...below("pki", { generation: 2, rotate: "trust", administrator: 2 }),
                 ...below("snapshots", { intervalHours: 1, keep: 1 }),
+                runner: "command",
                 protect: true,
                 retainDataDays: 0,
                 drift: true,

@@ -63,16 +63,16 @@ export function differences(before: Record<string, unknown>, after: Record<strin
 }
 
 async function registerQuietly(config: ClusterConfig): Promise<{ resources: Registered[]; warnings: string[] }> {
-    const { warn, log } = console;
+    const { warn } = console;
     const { stackTraceLimit } = Error;
     const warnings: string[] = [];
-    Object.assign(console, { warn: (text: string) => warnings.push(text), log: () => {} });
+    Object.assign(console, { warn: (text: string) => warnings.push(text) });
     Error.stackTraceLimit = 0; // the SDK's traces take half of the time
     try {
         const resources = await register(["c", { ...config, etcdClientKey: "KEY", s3SecretAccessKey: "KEY" }]);
         return { resources, warnings: warnings.sort() };
     } finally {
-        Object.assign(console, { warn, log });
+        Object.assign(console, { warn });
         Error.stackTraceLimit = stackTraceLimit;
     }
 }

@@ -1,6 +1,8 @@
 # guardedHost.sh FOLDER: runs the step of an SSH command with the scripts in FOLDER/ADDRESS (guardedHosts.ts).
 read -r _ _ address _ <<<"$SSH_CONNECTION"
 input=$(cat)
+# A Command's delete begins with a filter for its stdin.
+[[ $SSH_ORIGINAL_COMMAND != tail* ]] || input=$(sh -c "${SSH_ORIGINAL_COMMAND%|*}" <<<"$input")
 [[ $SSH_ORIGINAL_COMMAND =~ kubeadm-ha/step\ ([^\']+) ]] || exit 0
 read -ra words <<<"${BASH_REMATCH[1]}"
 

@@ -38,6 +38,16 @@ export function registered(): Registered[] {
 
 /** Registers a cluster with mocks instead of the engine and plugins, and returns the registered resources. */
 export async function register(...clusters: [string, KubeadmClusterArgs][]): Promise<Registered[]> {
+    const { log } = console;
+    console.log = () => {}; // each cluster prints its summary
+    try {
+        return await registerAll(clusters);
+    } finally {
+        console.log = log;
+    }
+}
+
+async function registerAll(clusters: [string, KubeadmClusterArgs][]): Promise<Registered[]> {
     latest = [];
     await pulumi.runtime.setMocks({
         call: () => ({}),

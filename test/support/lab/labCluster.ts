@@ -16,6 +16,8 @@ import { TestStack } from "../engine/stack";
 export class LabCluster {
     readonly lab: Lab;
     readonly stack: TestStack;
+    /** Default: the plugin, which the project has. */
+    runner = process.env.RUNNER as ClusterConfig["runner"];
     private stateOfKubeconfig?: string;
 
     /** @param program folder of the Pulumi program in the project */
@@ -32,6 +34,7 @@ export class LabCluster {
         const at = (name: string) => ({ name, host: this.lab.host(name).address, labels: labels.get(name) ?? {} });
         return {
             ...dev,
+            runner: this.runner,
             ssh: {
                 privateKeyFile: join(this.lab.folder, "id_ed25519"),
                 knownHosts: join(this.lab.folder, "known_hosts"),

@@ -38,9 +38,10 @@ describe("resource graph", () => {
         assert.deepEqual(names.sort(), expected.sort());
     });
 
-    it("has five resources for a worker, and none for the identity of a node", async () => {
+    it("has a component and five steps for a worker, and none for the identity of a node", async () => {
         const names = (await register(["c", smallCluster()])).map(({ name }) => name);
         assert.deepEqual(names.filter((name) => name.includes("w1")).sort(), [
+            "c-w1",
             "c-w1-hold",
             "c-w1-host",
             "c-w1-join",

@@ -1,0 +1,42 @@
+import * as pulumi from "@pulumi/pulumi";
+import type { ClusterPlan } from "../../config/clusterPlan";
+import type { ClusterConfig } from "../../config/schema/cluster";
+import { lastResourceOutputs, type ResourceOutputs } from "../pulumi/lastOutputs";
+import { resolved } from "../pulumi/resolved";
+import { type ClusterRecord, checkedRecord } from "./clusterRecord";
+import type { FirstMaster } from "./firstMaster";
+import { type RunnerName, refuseRunnerMismatch } from "./runnerChoice";
+import { stepsInState } from "./stepsInState";
+import { adviceForNewCluster, summary } from "./summary";
+
+export interface StateCheckArgs {
+    name: string;
+    config: ClusterConfig;
+    plan: ClusterPlan;
+    runnerName: RunnerName;
+    init: FirstMaster;
+    /** Those of the cluster. They are read after its constructor has returned. */
+    resources: pulumi.Resource[];
+}
+
+/**
+ * Compares this run with the state, and says what it does. Every step waits for this.
+ * @throws RunError or ConfigError if the run would harm the cluster
+ */
+export async function checkState(
+    cluster: pulumi.Resource,
+    { name, config, plan, runnerName, init, resources }: StateCheckArgs,
+): Promise<{ state: ResourceOutputs; record: ClusterRecord }> {
+    const state = await lastResourceOutputs().catch(({ message }: Error): ResourceOutputs => {
+        pulumi.log.warn(`The state cannot be read, so only the hosts check for replaced keys: ${message}`, cluster);
+        return {};
+    });
+    const record = await checkedRecord(cluster, resources, plan, state);
+    const steps = stepsInState(state, name, await resolved(init.id.result));
+    refuseRunnerMismatch(runnerName, steps);
+    pulumi.log.info(summary(plan, steps, await init.hostName()), cluster);
+    for (const advice of adviceForNewCluster(config, steps)) {
+        pulumi.log.info(advice, cluster);
+    }
+    return { state, record };
+}

@@ -1,0 +1,59 @@
+import type { ClusterPlan } from "../../config/clusterPlan";
+import { withDefaultsOfNewClusters } from "../../config/newClusterDefaults";
+import type { ClusterConfig } from "../../config/schema/cluster";
+import type { StepInState } from "./stepsInState";
+
+/** Number of hosts that a sentence names. */
+const named = 10;
+
+/** What this run does to the cluster, in one line: the engine's list of resources does not tell hosts from components. */
+export function summary(plan: ClusterPlan, steps: StepInState[], initMaster: string): string {
+    const { kubernetesVersion, endpoint, masters, workers, etcdHosts, adopted } = plan;
+    const configured = new Set([...etcdHosts, ...masters, ...workers].map(({ name }) => name));
+    const joined = new Set(steps.flatMap(({ name }) => /^(.+)-join(-etcd)?$/.exec(name)?.[1] ?? []));
+    const running = new Set([...masters, ...workers].filter(({ adopt }) => adopt).map(({ name }) => name));
+    const initializes = !adopted && !isInitialized(steps);
+    const added = [...configured].filter((name) => !joined.has(name) && !(initializes && name === initMaster));
+    const changes = [
+        ...(initializes ? [`${initMaster} runs kubeadm init.`] : []),
+        ...sentence(
+            added.filter((name) => running.has(name)),
+            "is adopted",
+            "are adopted",
+        ),
+        ...sentence(
+            added.filter((name) => !running.has(name)),
+            "joins",
+            "join",
+        ),
+        ...sentence([...joined].filter((name) => !configured.has(name)).sort(), "leaves", "leave"),
+    ];
+    const size = `${counted(masters, "master")} and ${counted(workers, "worker")}`;
+    return `Kubernetes ${kubernetesVersion} at ${endpoint}, with ${size}. ${changes.join(" ") || "No host joins or leaves."}`;
+}
+
+/** A constructor cannot wait for the state, so a component learns too late that it could turn these settings on itself. */
+export function adviceForNewCluster(config: ClusterConfig, steps: StepInState[]): string[] {
+    const advised = withDefaultsOfNewClusters(config, {});
+    const missing = (["encryption", "audit"] as const).filter((setting) => advised[setting] !== config[setting]);
+    const purposes = { encryption: "does not encrypt Secrets in etcd", audit: "has no audit log" };
+    return (isInitialized(steps) ? [] : missing).map(
+        (setting) =>
+            `This new cluster ${purposes[setting]}. To turn that on, set ${setting}: ${JSON.stringify(advised[setting])}`,
+    );
+}
+
+function isInitialized(steps: StepInState[]): boolean {
+    return steps.some(({ name }) => name === "first-master-found");
+}
+
+function sentence(hosts: string[], singular: string, plural: string): string[] {
+    const more = hosts.length > named ? ` and ${hosts.length - named} more` : "";
+    return hosts.length === 0
+        ? []
+        : [`${hosts.slice(0, named).join(", ")}${more} ${hosts.length === 1 ? singular : plural}.`];
+}
+
+function counted(hosts: unknown[], role: string): string {
+    return `${hosts.length} ${role}${hosts.length === 1 ? "" : "s"}`;
+}

@@ -1,0 +1,158 @@
+import { strict as assert } from "node:assert";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { readPlan } from "../../ci/plan";
+import { commandType, hostStepType, stepTypes } from "../../components/pulumi/pluginTypes";
+import { guardedHosts } from "../support/engine/guardedHosts";
+import { StandInCluster } from "../support/engine/standInCluster";
+
+const password = "password-of-a-registry";
+const containerd = {
+    plugins: { "io.containerd.cri.v1.images": { registry: { configs: { "example.com": { auth: { password } } } } } },
+};
+const taints = [{ key: "new", effect: "NoSchedule" }];
+
+for (const runner of ["command", "plugin"]) {
+    describe(`contract of runner: ${runner}`, function () {
+        this.timeout(300_000);
+        this.bail(true);
+
+        let cluster: StandInCluster;
+        let hosts = {};
+        let project: string;
+        let said = "";
+        let loginKey = "login";
+        const file = (name) => join(cluster.stack.folder, name);
+
+        before(async () => {
+            cluster = await StandInCluster.start("c");
+            const [lb, m1, w1, w2] = guardedHosts(
+                file("guarded"),
+                [10, 11, 21, 22].map((number) => `127.0.0.${number}`),
+            );
+            hosts = { lb, m1, w1, w2 };
+            cluster.hosts.runWith(`bash ${join(__dirname, "../support/engine/guardedHost.sh")} ${file("guarded")}`);
+            project = readFileSync(file("Pulumi.yaml"), "utf8");
+            if (runner === "command") {
+                writeFileSync(file("Pulumi.yaml"), project.replace(/^plugins:[\s\S]*/m, ""));
+            }
+            const program = readFileSync(file("index.ts"), "utf8");
+            writeFileSync(file("index.ts"), program.replace(/^ +next,$/m, "next, workers: cluster.workers,"));
+        });
+        after(() => cluster?.remove());
+
+        it("is the default of its kind of project, and says what a run does", () => {
+            configure();
+            up();
+            assert.match(said, /Kubernetes 1\.37\.2 at 127\.0\.0\.10:6443, .* m1 runs kubeadm init\. w1 joins\./);
+            assert.deepEqual(typesOfSteps(), [runner === "command" ? commandType : hostStepType]);
+            assert.equal(cluster.stack.stateFile().includes("pulumi:providers:kubeadm-ha"), runner === "plugin");
+        });
+
+        it("undoes a failed join", () => {
+            configure({}, ["w1", "w2"]);
+            failsAt("w2", "join");
+            configure();
+            assert.deepEqual(up().w2, ["leave", "reset"]);
+        });
+
+        it("names the changed files in a plan", () => {
+            configure({ taints });
+            const { resources } = readPlan(cluster.stack.planFile());
+            assert.deepEqual(
+                resources.filter(({ operation }) => operation !== "same").map(({ name, changed }) => [name, changed]),
+                [["c-w1-host", ["join.yaml"]]],
+            );
+        });
+
+        it("runs a failed change again when it is taken back", () => {
+            failsAt("w1", "prepare");
+            configure();
+            assert.deepEqual(up(), { lb: [], m1: [], w1: ["prepare"], w2: [] });
+            assert.deepEqual(cluster.stack.plan(), []);
+        });
+
+        it("uncordons a node whose drain has failed", () => {
+            configure({ drained: true });
+            failsAt("w1", "drain");
+            configure();
+            assert.deepEqual(up().w1, ["uncordon"]);
+        });
+
+        it("creates nothing again for a new SSH key", () => {
+            loginKey = "next";
+            configure();
+            assert.doesNotMatch(JSON.stringify(up()), /found|join|leave|reset|remove/);
+            writeFileSync(
+                join(cluster.hosts.privateKeyFile(), "../authorized"),
+                readFileSync(`${cluster.hosts.privateKeyFile("next")}.pub`),
+            );
+        });
+
+        it("runs replaced steps again with the new key, and wipes nothing", () => {
+            const ran = up(...["**-host", "**-found", "**-join", "**-lb-*"].flatMap((urn) => ["--replace", urn]));
+            assert.deepEqual(ran.m1, ["prepare", "found", "join"]);
+            assert.doesNotMatch(JSON.stringify(ran), /leave|reset|remove/);
+        });
+
+        it("shows no secret, also if the program exports a node", () => {
+            assert.match(cluster.stack.stateFile(), /"workers":\s*\{\s*"w1"/);
+            for (const text of [said, cluster.stack.stateFile()]) {
+                assert.equal(text.match(`.{0,200}(PRIVATE KEY|client-key-data|${password})`)?.[0], undefined);
+            }
+        });
+
+        if (runner === "command") {
+            it("changes to the plugin, and no host joins or leaves", () => {
+                writeFileSync(file("Pulumi.yaml"), project);
+                assert.doesNotMatch(JSON.stringify(up()), /found|join|leave|reset|remove/);
+                assert.deepEqual(typesOfSteps(), [hostStepType]);
+                assert.deepEqual(cluster.stack.plan(), []);
+            });
+        } else {
+            it("refuses to change to remote.Command, before any step is registered", () => {
+                const connections = cluster.hosts.connections();
+                configure({ lost: true }, ["w1"], { runner: "command" });
+                for (const { status, output } of [cluster.stack.pulumi(["preview"]), cluster.stack.up()]) {
+                    assert.notEqual(status, 0);
+                    assert.equal(output.match(/cannot change to 'runner: command'/g)?.length, 1, output);
+                }
+                assert.deepEqual(typesOfSteps(), [hostStepType]);
+                assert.equal(cluster.hosts.connections(), connections);
+            });
+        }
+
+        function configure(ofWorker = {}, names = ["w1"], changes = {}) {
+            const ssh = { port: cluster.hosts.port, privateKeyFile: cluster.hosts.privateKeyFile(loginKey) };
+            const config = cluster.config({ ssh, containerd, ...changes }, ["m1"], names);
+            Object.assign(config.workers[0], ofWorker);
+            cluster.configure(config);
+        }
+
+        /** Returns the steps that have run on each host. */
+        function up(...options) {
+            for (const host of Object.values(hosts)) {
+                host.write("ran", "");
+            }
+            said += cluster.stack.upOrThrow("--diff", ...options).output;
+            return Object.fromEntries(
+                Object.entries(hosts).map(([name, host]) => [name, host.read("ran").split("\n").filter(Boolean)]),
+            );
+        }
+
+        function failsAt(name, step) {
+            const path = `scripts/steps/${step}.sh`;
+            const script = hosts[name].read(path);
+            hosts[name].write(path, "exit 1");
+            const { status, output } = cluster.stack.up();
+            hosts[name].write(path, script);
+            assert.notEqual(status, 0, output);
+            said += output;
+        }
+
+        function typesOfSteps() {
+            const { resources } = JSON.parse(cluster.stack.stateFile()).checkpoint.latest;
+            return stepTypes.filter((type) => resources.some((one) => one.type === type));
+        }
+    });
+}

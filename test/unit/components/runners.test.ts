@@ -1,0 +1,77 @@
+import { strict as assert } from "node:assert";
+import { execFileSync } from "node:child_process";
+import { commandRunnerWarnings } from "../../../components/cluster/runnerChoice";
+import { commandType, hostStepType } from "../../../components/pulumi/pluginTypes";
+import { planCluster } from "../../../config/clusterPlan";
+import { revealed } from "../../../package/secrets";
+import { hostKey, smallCluster } from "../../support/configs/examples";
+import { register } from "../../support/engine/register";
+
+const host = (name, number, more = {}) => ({ name, host: `192.0.2.${number}`, hostKey, ...more });
+const lost = { lost: true };
+
+const configurations = {
+    "every kind of host": smallCluster({
+        loadBalancer: undefined,
+        loadBalancers: [host("lb", 7), host("lb2", 8), host("lb3", 9, lost)],
+        virtualIp: { address: "192.0.2.6" },
+        workers: [host("w1", 21, { drained: true }), host("w2", 22, lost)],
+        etcd: { topology: "external", hosts: [host("e1", 31), host("e2", 32), host("e3", 33), host("e4", 34, lost)] },
+    }),
+    "an adopted cluster, with a password for sudo": {
+        ...smallCluster({ masters: [host("m1", 11, { adopt: true })], network: { cni: "none" }, ssh: { user: "ops" } }),
+        sudoPassword: "a password",
+    },
+};
+
+describe("runner: command", () => {
+    for (const [title, config] of Object.entries(configurations)) {
+        describe(title, () => {
+            let steps = [];
+            let resources = [];
+            before(async () => {
+                steps = (await register(["c", config])).filter(({ type }) => type === hostStepType);
+                resources = await register(["c", { ...config, runner: "command" }]);
+            });
+            const command = (name) => resources.find((one) => one.type === commandType && one.name === name)?.inputs;
+
+            it("makes every step a Command that has no triggers, and never runs `create` as an update", () => {
+                for (const { name, inputs } of steps) {
+                    const { create, update, triggers } = revealed(command(name));
+                    assert.deepEqual([create, triggers], [revealed(inputs.create), undefined], name);
+                    assert.ok(!create || update, name);
+                }
+            });
+
+            it("gives each delete the stdin that the plugin gives it", () => {
+                for (const { name, inputs } of steps.filter((step) => step.inputs.delete)) {
+                    const { delete: last, stdin } = revealed(command(`${name}-undo`) ?? command(name));
+                    assert.ok(last.endsWith(inputs.delete), name);
+                    const filter = `${last.slice(0, -inputs.delete.length)}cat`;
+                    assert.equal(`${execFileSync("sh", ["-c", filter], { input: stdin })}`, revealed(inputs.lastStdin));
+                }
+            });
+        });
+    }
+
+    it("refuses drift: true", () =>
+        assert.rejects(register(["c", smallCluster({ runner: "command", drift: true })]), /needs 'runner: plugin'/));
+
+    it("advises the plugin for many hosts and for RSA host keys", () => {
+        const warnings = (changes, connection) =>
+            commandRunnerWarnings(planCluster(smallCluster(changes)), { connection }).join();
+        const workers = Array.from({ length: 40 }, (_, index) => host(`w${index}`, 100 + index));
+        assert.equal(
+            warnings({}, () => ({ hostKey })),
+            "",
+        );
+        assert.match(
+            warnings({ workers }, () => ({ hostKey })),
+            /44 hosts, 'runner: plugin'/,
+        );
+        assert.match(
+            warnings({}, (name) => ({ hostKey, proxy: name === "m2" ? { hostKey: "ssh-rsa AAAA" } : undefined })),
+            /login to m2 has an RSA host key/,
+        );
+    });
+});
