@@ -1,7 +1,7 @@
 import { inWords } from "../toolchain/duration";
 import { helpIfAsked } from "../toolchain/parseRequest";
 import { runMain } from "../toolchain/runMain";
-import type { Count, Stage } from "./stages";
+import { type Count, failureReport, type Stage } from "./stages";
 import { provideFor, select, suites, titlesOf } from "./suites";
 
 const usage = `Runs the tests. With names, it runs only those.
@@ -20,12 +20,18 @@ async function main(): Promise<number> {
     await provideFor(stages);
 
     const total: Count = { passed: 0, failed: 0, skipped: 0 };
+    const reports: string[] = [];
     for (const stage of stages) {
         const count = await timed(stage);
         total.passed += count.passed;
         total.failed += count.failed;
         total.skipped += count.skipped;
+        if (count.failed > 0) {
+            reports.push(`\n== Failed: ${stage.title}\n${failureReport(count.output ?? "")}\n`);
+        }
     }
+    // CI systems often keep only the end of a long log.
+    process.stdout.write(reports.join(""));
     if (suite === "quick") {
         console.log("\nThe tests that need the Pulumi engine, kubeadm, sshd or root: npm run test:integration");
     }

@@ -9,6 +9,8 @@ export interface Count {
     passed: number;
     failed: number;
     skipped: number;
+    /** What the command has printed. */
+    output?: string;
 }
 
 /** Part of the tests. It continues to its end after failures. */
@@ -22,8 +24,8 @@ export function check(title: string, command: string, args: string[]): Stage {
     return {
         title,
         run: async () => {
-            const { status } = await run(command, args);
-            return { passed: status === 0 ? 1 : 0, failed: status === 0 ? 0 : 1, skipped: 0 };
+            const { status, output } = await run(command, args);
+            return { passed: status === 0 ? 1 : 0, failed: status === 0 ? 0 : 1, skipped: 0, output };
         },
     };
 }
@@ -47,7 +49,7 @@ export function mocha(title: string, args: string[], { heard, env }: MochaOption
             heard?.(output);
             const last = (word: string) =>
                 Number([...output.matchAll(new RegExp(`^ +(\\d+) ${word}`, "gm"))].pop()?.[1] ?? 0);
-            const count = { passed: last("passing"), failed: last("failing"), skipped: last("pending") };
+            const count = { passed: last("passing"), failed: last("failing"), skipped: last("pending"), output };
             // A stage without any tests has failed.
             return withStatus(count, count.passed + count.failed === 0 ? 1 : status);
         },
@@ -65,13 +67,29 @@ export function goModule(title: string, folder: string): Stage {
             const vet = await run(go.command, ["vet", "./..."], { cwd, env });
             const tests = await run(go.command, ["test", "-count=1", "-v", "./..."], { cwd, env });
             const ended = (word: string) => [...tests.output.matchAll(new RegExp(`^--- ${word}:`, "gm"))].length;
-            const count = { passed: ended("PASS"), failed: ended("FAIL"), skipped: ended("SKIP") };
+            const count = {
+                passed: ended("PASS"),
+                failed: ended("FAIL"),
+                skipped: ended("SKIP"),
+                output: tests.output + vet.output,
+            };
             const tested = withStatus(count, tests.status);
             return vet.status === 0
                 ? { ...tested, passed: tested.passed + 1 }
                 : { ...tested, failed: tested.failed + 1 };
         },
     };
+}
+
+const reportedLines = 25;
+
+/** The part of a failed stage's output that says why. */
+export function failureReport(output: string): string {
+    const [, failures] = output.split(/^ +\d+ failing\n+/m);
+    const lines = failures
+        ? failures.split(/^(?= {2}\d+\) )/m).flatMap((one) => one.split("\n", reportedLines))
+        : output.trimEnd().split("\n").slice(-reportedLines);
+    return lines.map((line) => line.slice(0, 300)).join("\n");
 }
 
 function withStatus(count: Count, status: number): Count {
