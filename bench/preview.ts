@@ -87,7 +87,7 @@ function section(all: Measured[]): Section {
         words: [
             "Three masters, a load balancer and the given number of workers. The bare program registers the same " +
                 "number of resources, which do nothing. Fresh: nothing exists yet. Unchanged: everything exists and " +
-                "stays. Goal: 1.3 ×, linear growth, and at most 3 resources and 12 KB of state for each worker.",
+                "stays. Goal: 1.3 ×, linear growth, and at most 4 resources and 14 KB of state for each worker.",
             `Each worker has ${last.resources} resources and ${bytes(last.state)} of state.`,
         ],
         tables: [

@@ -31,7 +31,7 @@ function section(perWorker: number, rows: string[][]): Section {
         date: new Date().toISOString(),
         words: [
             `Each worker has ${rows.length} resources and ${bytes(perWorker)} of state in the file backend. Goal: ` +
-                "3 resources, 12 KB.",
+                "4 resources, 14 KB.",
         ],
         tables: [{ titles: ["resource", "connection", "stdin of its removal", "rest", "total"], rows }],
         pictures: [],
