@@ -1,7 +1,20 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { build, type Plugin } from "esbuild";
 import { projectFolder } from "../toolchain/projectState";
+
+/** Files that the program reads while it runs. */
+export const data: string[] = ["hosts", "config/kubernetesReleases", "components/nodes/upgradeGate.sh"];
+
+/** Copies files and folders of the project to the same paths below `folder`, without TypeScript. */
+export function copy(paths: string[], folder: string): void {
+    for (const path of paths) {
+        cpSync(join(projectFolder, path), join(folder, path), {
+            recursive: true,
+            filter: (file) => !file.endsWith(".ts"),
+        });
+    }
+}
 
 /**
  * Bundles a program and its modules in one JavaScript file. It finds scripts and data at the same paths as in the
