@@ -2,7 +2,3 @@
 name: kubeadm-ha
 description: A highly available cluster, with the npm package kubeadm-ha
 runtime: nodejs
-plugins:
-  providers:
-    - name: kubeadm-ha
-      path: ./node_modules/kubeadm-ha/package

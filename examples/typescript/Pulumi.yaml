@@ -4,7 +4,3 @@ runtime:
   name: nodejs
   options:
     typescript: true
-plugins:
-  providers:
-    - name: kubeadm-ha
-      path: ./node_modules/kubeadm-ha/package

@@ -1,6 +1,6 @@
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { projectFolder } from "../../toolchain/projectState";
 import { installNpmPackage } from "../support/engine/npmPackage";
@@ -39,9 +39,11 @@ describe("npm package", function () {
         assert.match(stdout, /w1/);
     });
 
-    it("has certificates signed by your own CAs", () => {
+    it("has the plugin, and has certificates signed by your own CAs", () => {
+        const plugins = "plugins: { providers: [{ name: kubeadm-ha, path: ./node_modules/kubeadm-ha/package }] }\n";
+        appendFileSync(join(folder, "Pulumi.yaml"), plugins);
         const cas = new UserCas(join(folder, "cas"));
-        cluster.configure(cluster.config({ pki: { external: cas.config } }));
+        cluster.configure(cluster.config({ runner: "plugin", pki: { external: cas.config } }));
         cluster.stack.upOrThrow();
         assert.ok(cas.forgetCalls().includes("npm-pki-m3-apiserver"));
     });

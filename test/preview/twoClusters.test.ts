@@ -18,13 +18,15 @@ describe("program with two clusters (examples/two-clusters)", function () {
             .plan()
             .filter(({ type }) => stepTypes.includes(type))
             .map(({ operation, name }) => `${operation} ${name}`);
-        const ofMaster = (node: string) => ["host", "join", "node", "stage"].map((step) => `${node}-${step}`);
+        const ofMaster = (node: string) =>
+            ["hold", "host", "join", "leave-hold", "node", "stage"].map((step) => `${node}-${step}`);
         const ofCluster = (cluster: string, masters: string[]) => [
             ...masters.flatMap((master) => ofMaster(`${cluster}-${master}`)),
-            ...["install-load-balancer", "first-back-end", "departures", "back-ends"].map(
+            ...["hold", "install-load-balancer", "first-back-end", "departures", "back-ends"].map(
                 (step) => `${cluster}-lb-${step}`,
             ),
             `${cluster}-access`,
+            `${cluster}-deletion-guard`,
             `${cluster}-first-master-found`,
             `${cluster}-kubeadm-addons`,
         ];
