@@ -148,8 +148,8 @@ export function stateOfWorker(stack: TestStack, worker: string): string[][] {
     const { checkpoint } = JSON.parse(readFileSync(stateFile(stack), "utf8"));
     const resources = checkpoint.latest.resources as StateResource[];
     return resources.flatMap((resource) => {
-        const [, step] = new RegExp(`::bench-${worker}-([a-z]+)$`).exec(resource.urn) ?? [];
-        if (step === undefined) {
+        const [found, step = "component"] = new RegExp(`::bench-${worker}(?:-([a-z-]+))?$`).exec(resource.urn) ?? [];
+        if (found === undefined) {
             return [];
         }
         const size = (value: unknown) => JSON.stringify(value)?.length ?? 0;

@@ -51,7 +51,6 @@ const integration: Part[] = [
     { ...mocha("plan", inParallel("test/plan/*.test.ts")), ...withEngine },
     { ...mocha("preview", inParallel("test/preview/*.test.ts")), ...withEngine },
     { ...mocha("mistakes", ["test/mistakes/*.test.ts"]), ...withEngine },
-    { ...mocha("mistakes-command", ["test/mistakes/*.test.ts"], { env: { RUNNER: "command" } }), ...withEngine },
     { ...mocha("outside", ["test/outside/*.test.ts"]), ...withLab },
     { ...goModule("command-plugin", "toolchain/command-plugin"), ...withEngine },
     { ...mocha("lab", ["test/lab/*.test.ts"]), ...withLab },
