@@ -2,7 +2,7 @@ import { basename } from "node:path";
 import { z } from "zod";
 import { maintainedVersion } from "../components/hostFiles/maintainCommand";
 import { clusterType } from "../components/pulumi/clusterTypes";
-import { attemptSuffix, stashType } from "../components/pulumi/pluginTypes";
+import { attemptSuffix, stashType, stepTypes } from "../components/pulumi/pluginTypes";
 
 const stepFiles = z.record(z.string(), z.unknown()).optional().catch(undefined);
 
@@ -101,7 +101,7 @@ export function readPlan(text: string): Plan {
                 types,
                 name,
                 parent: parent === undefined ? undefined : partsOfUrn(parent).name,
-                changed: attempt ? changes : (diffReasons ?? changes),
+                changed: stepTypes.includes(types[types.length - 1]) ? changes : (diffReasons ?? changes),
                 retained: oldState?.retainOnDelete ?? false,
                 versions: { old: versionIn(oldState), new: versionIn(newState) },
             };

@@ -61,7 +61,7 @@ export const hostStep: Operations = {
         return { id, outs: stateOf(inputs, checked, stdout) };
     },
 
-    /** The state can be that of a `remote.Command`. Its command runs only if it has changed. */
+    /** The state can be that of a `remote.Command`. Its command runs if that or its stdin differs. */
     async update(id: string, urn: string, state: State & Inputs, checked: Checked) {
         const inputs = taken(urn);
         const { connection, update, stdin, once } = inputs;

@@ -117,7 +117,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         const child = { parent: this };
         for (const warning of [
             ...plan.warnings,
-            ...(runnerName === "command" ? commandRunnerWarnings(plan, access) : []),
+            ...(runnerName === "command" ? commandRunnerWarnings(plan, process.env.SSH_AUTH_SOCK) : []),
         ]) {
             pulumi.log.warn(warning, this);
         }

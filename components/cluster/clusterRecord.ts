@@ -8,7 +8,7 @@ import type { ResourceOutputs } from "../pulumi/lastOutputs";
 import { resolved } from "../pulumi/resolved";
 
 /** Raise it if earlier code would harm a cluster whose state this code has written. */
-export const stateFormat = 1;
+export const stateFormat = 2;
 
 /** What the state keeps about a cluster, as the output `record` of its component. */
 export interface ClusterRecord {

@@ -1,10 +1,10 @@
+import { existsSync } from "node:fs";
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { sshEndpoints } from "../../config/ssh/sshEndpoint";
 import { ConfigError } from "../../config/validation/configError";
 import { hostStepType } from "../pulumi/pluginTypes";
 import { hasPlugin, requirePlugin } from "../pulumi/requirePlugin";
-import type { SshAccess } from "../ssh/sshAccess";
 import type { StepInState } from "./stepsInState";
 
 export type RunnerName = NonNullable<ClusterPlan["runner"]>;
@@ -24,23 +24,27 @@ export function chooseRunner({ runner, drift }: ClusterPlan): RunnerName {
     return chosen;
 }
 
-/** What does not work well with the official plugin `command`. */
-export function commandRunnerWarnings(plan: ClusterPlan, access: SshAccess): string[] {
-    const hosts = [...sshEndpoints(plan)].map(([name]) => name);
-    const withRsa = hosts.filter((name) => {
-        const { hostKey, proxy } = access.connection(name) as { hostKey: unknown; proxy?: { hostKey: unknown } };
-        return [hostKey, proxy?.hostKey].some((key) => typeof key === "string" && key.startsWith("ssh-rsa "));
-    });
+/** What does not work well with the official plugin `command`. Source: its provider/pkg/provider/remote/connection.go */
+export function commandRunnerWarnings(plan: ClusterPlan, agentSocket: string | undefined): string[] {
+    const hosts = [...sshEndpoints(plan)].length;
     const warnings: string[] = [];
-    if (hosts.length > manyHosts) {
-        warnings.push(`With ${hosts.length} hosts, 'runner: plugin' is faster, and needs a far smaller state`);
+    if (hosts > manyHosts) {
+        warnings.push(`With ${hosts} hosts, 'runner: plugin' is faster, and needs a far smaller state`);
     }
-    if (withRsa.length > 0) {
+    if (agentSocket && !existsSync(agentSocket)) {
         warnings.push(
-            `The login to ${withRsa.join(", ")} has an RSA host key. remote.Command asks for it with SHA-1, which OpenSSH 8.8 and later refuse. Use the Ed25519 or ECDSA key, or set 'runner: plugin'`,
+            `The SSH agent at ${agentSocket} is gone, so remote.Command cannot log in, even with a key. Unset SSH_AUTH_SOCK, or start the agent`,
         );
     }
     return warnings.map((words) => `${words} (docs/runners.md)`);
+}
+
+/** The plugin can become the default only because this machine has it. */
+export function migrationWarnings(runner: RunnerName, plan: ClusterPlan, steps: StepInState[]): string[] {
+    const usesCommands = steps.length > 0 && steps.every(({ type }) => type !== hostStepType);
+    const words =
+        "This run moves the steps from remote.Command to the plugin kubeadm-ha, and there is no way back. To keep them, set 'runner: command' (docs/runners.md)";
+    return usesCommands && runner === "plugin" && !plan.runner ? [words] : [];
 }
 
 /** The types of the steps record the runner. Those of our plugin lack the inputs that a Command needs. */

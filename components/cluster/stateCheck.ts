@@ -5,7 +5,7 @@ import { lastResourceOutputs, type ResourceOutputs } from "../pulumi/lastOutputs
 import { resolved } from "../pulumi/resolved";
 import { type ClusterRecord, checkedRecord } from "./clusterRecord";
 import type { FirstMaster } from "./firstMaster";
-import { type RunnerName, refuseRunnerMismatch } from "./runnerChoice";
+import { migrationWarnings, type RunnerName, refuseRunnerMismatch } from "./runnerChoice";
 import { stepsInState } from "./stepsInState";
 import { adviceForNewCluster, summary } from "./summary";
 
@@ -27,13 +27,20 @@ export async function checkState(
     cluster: pulumi.Resource,
     { name, config, plan, runnerName, init, resources }: StateCheckArgs,
 ): Promise<{ state: ResourceOutputs; record: ClusterRecord }> {
-    const state = await lastResourceOutputs().catch(({ message }: Error): ResourceOutputs => {
-        pulumi.log.warn(`The state cannot be read, so only the hosts check for replaced keys: ${message}`, cluster);
-        return {};
+    const state = await lastResourceOutputs().catch(({ message }: Error): undefined => {
+        const words =
+            "The state cannot be read, so only the hosts guard against replaced keys and a change of the runner";
+        pulumi.log.warn(`${words}: ${message}`, cluster);
     });
-    const record = await checkedRecord(cluster, resources, plan, state);
+    const record = await checkedRecord(cluster, resources, plan, state ?? {});
+    if (!state) {
+        return { state: {}, record };
+    }
     const steps = stepsInState(state, name, await resolved(init.id.result));
     refuseRunnerMismatch(runnerName, steps);
+    for (const warning of migrationWarnings(runnerName, plan, steps)) {
+        pulumi.log.warn(warning, cluster);
+    }
     pulumi.log.info(summary(plan, steps, await init.hostName()), cluster);
     for (const advice of adviceForNewCluster(config, steps)) {
         pulumi.log.info(advice, cluster);

@@ -20,6 +20,7 @@ export function keepLostLoadBalancer(
     const ofAddress = virtualIp ? [virtualIpResource(host), ...others.map((other) => peerResource(host, other))] : [];
     const holds = [host.name, ...ofAddress].map((name) => `${name}-hold`);
     for (const resource of [`${host.name}-install-load-balancer`, ...ofAddress, ...holds]) {
-        keepWithoutCommands(`${cluster}-${resource}`, host.name, { parent }, runner);
+        const deletesFailed = resource === virtualIpResource(host);
+        keepWithoutCommands(`${cluster}-${resource}`, host.name, { parent, deletesFailed }, runner);
     }
 }

@@ -4,7 +4,7 @@ import { nodeAddress } from "../../config/schema/nodeAddress";
 import type { DeliveredFile } from "../hostFiles/delivery";
 import { shellSettings } from "../hostFiles/hostSettings";
 import { etcdMemberType, formerIdentity, masterType, workerType } from "../pulumi/nodeTypes";
-import type { Host } from "../ssh/host";
+import type { Host, StepOptions } from "../ssh/host";
 import type { HostStep } from "../ssh/hostStep";
 import { pluginRunner, type StepRunner } from "../ssh/stepRunner";
 import type { ClusterStepArgs } from "./clusterContext";
@@ -79,10 +79,10 @@ export class LostHost {
 export function keepWithoutCommands(
     resource: string,
     host: string,
-    opts: pulumi.CustomResourceOptions,
+    { deletesFailed, ...opts }: Omit<StepOptions, "delete">,
     runner: StepRunner = pluginRunner,
 ): void {
-    runner(resource, { connection: { host } }, { ...opts, retainOnDelete: true });
+    runner(resource, { connection: { host }, deletesFailed }, { ...opts, retainOnDelete: true });
 }
 
 /** Removes the nodes that are marked as lost from the cluster. */

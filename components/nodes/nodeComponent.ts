@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { followRename } from "../pulumi/followRename";
 import { workerType } from "../pulumi/nodeTypes";
 import { stepTypes } from "../pulumi/pluginTypes";
 
@@ -14,9 +15,12 @@ export class NodeComponent extends pulumi.ComponentResource {
 
 /** States before version 0.3.0 can have a worker's steps directly below the cluster. Without aliases, the worker would leave. */
 function stepsMovedFrom(parent: pulumi.Resource | undefined): pulumi.ResourceTransformation {
-    return ({ type, props, opts }) => {
-        const aliases = (opts.aliases ?? []) as pulumi.Alias[];
-        const moved = [{}, ...aliases].map((alias) => ({ ...alias, parent }));
-        return stepTypes.includes(type) ? { props, opts: { ...opts, aliases: [...aliases, ...moved] } } : undefined;
+    return (args) => {
+        if (!stepTypes.includes(args.type)) {
+            return undefined;
+        }
+        const { props, opts } = followRename(args) ?? args;
+        const moved = [{}, ...((opts.aliases ?? []) as pulumi.Alias[])].map((alias) => ({ ...alias, parent }));
+        return { props, opts: { ...opts, aliases: [...(args.opts.aliases ?? []), ...moved] } };
     };
 }

@@ -44,7 +44,7 @@ function commandsOf(step: StepArgs, attempt: pulumi.Input<number> = 0): Commands
     const { create, update, delete: last } = step as Commands;
     if (!update) {
         return create
-            ? { create, update: discardStdin, stdin, ignoreChanges: ["create", "stdin", "connection"] }
+            ? { create, update: discardStdin, stdin, ignoreChanges: ["create", "stdin"] }
             : { delete: last, stdin: lastStdin };
     }
     if (step.once) {

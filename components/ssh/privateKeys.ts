@@ -62,7 +62,8 @@ export class PrivateKeys {
                 "has a passphrase: run 'pulumi config set --secret sshPrivateKeyPassword', or use an SSH agent instead",
             );
         }
-        return this.withPassword(text);
+        // remote.Command refuses a password for a key that has none.
+        return form === "encrypted" ? this.withPassword(text) : { privateKey: pulumi.secret(text) };
     }
 
     private refuse({ file, path }: NamedFile, words: string): void {

@@ -1,5 +1,5 @@
 import { strict as assert } from "node:assert";
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { stepTypes } from "../../components/pulumi/pluginTypes";
 import { projectFolder } from "../../toolchain/projectState";
@@ -33,6 +33,19 @@ for (const version of releases) {
                 [],
             );
         });
+
+        if (version === "05c9130") {
+            it("keeps a worker's steps if the same run renames the cluster", () => {
+                const file = join(cluster.stack.folder, "index.ts");
+                const program = readFileSync(file, "utf8");
+                const renamed = '"renamed", $1, { aliases: [{ name: "release" }] });';
+                writeFileSync(file, program.replace(/String\(clusterName\), (.*)\);/, renamed));
+                const plan = told(cluster.stack.plan());
+                writeFileSync(file, program);
+                assert.match(plan, /^update \S+ renamed-w1-host/m);
+                assert.doesNotMatch(plan, /^(delete|replace)/m);
+            });
+        }
 
         it("neither joins nor removes a worker, and plans no further changes", () => {
             cluster.stack.upOrThrow();

@@ -107,6 +107,7 @@ for (const runner of ["command", "plugin"]) {
                 writeFileSync(file("Pulumi.yaml"), project);
                 assert.doesNotMatch(JSON.stringify(up()), /found|join|leave|reset|remove/);
                 assert.deepEqual(typesOfSteps(), [hostStepType]);
+                assert.match(said, /no way back/);
                 assert.deepEqual(cluster.stack.plan(), []);
             });
         } else {

@@ -225,4 +225,15 @@ describe("CI check of a plan", () => {
             assert.match(wrong.stderr, /--allow-removing-master'[\s\S]*Usage: npm run -s check-plan/);
         });
     });
+
+    it("names a rolling update that a remote.Command tries again", () => {
+        const state = (update) => ({ parent, inputs: { update } });
+        const retry = {
+            ...step("update", "node"),
+            oldState: state("a"),
+            newState: state("b"),
+            diffReasons: ["update"],
+        };
+        assert.match(JSON.stringify(judge(retry)), /rolling update/);
+    });
 });

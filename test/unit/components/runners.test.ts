@@ -43,6 +43,15 @@ describe("runner: command", () => {
                 }
             });
 
+            it("gives each Command the present connection", () => {
+                assert.deepEqual(
+                    resources
+                        .filter(({ ignoreChanges }) => ignoreChanges.includes("connection"))
+                        .map(({ name }) => name),
+                    [],
+                );
+            });
+
             it("gives each delete the stdin that the plugin gives it", () => {
                 for (const { name, inputs } of steps.filter((step) => step.inputs.delete)) {
                     const { delete: last, stdin } = revealed(command(`${name}-undo`) ?? command(name));
@@ -57,21 +66,25 @@ describe("runner: command", () => {
     it("refuses drift: true", () =>
         assert.rejects(register(["c", smallCluster({ runner: "command", drift: true })]), /needs 'runner: plugin'/));
 
-    it("advises the plugin for many hosts and for RSA host keys", () => {
-        const warnings = (changes, connection) =>
-            commandRunnerWarnings(planCluster(smallCluster(changes)), { connection }).join();
+    it("keeps each delete of a lost load balancer, without its command", async () => {
+        const config = { ...configurations["every kind of host"], runner: "command" };
+        const loadBalancers = config.loadBalancers.map((one) => ({ ...one, lost: false }));
+        const ofHost = async (changes) =>
+            (await register(["c", { ...config, ...changes }])).filter(({ name }) => name.startsWith("c-lb3-"));
+        const deletes = (await ofHost({ loadBalancers })).filter(({ inputs }) => inputs.delete).map(({ name }) => name);
+        const kept = (await ofHost({})).filter(({ inputs }) => !inputs.delete).map(({ name }) => name);
+        assert.notDeepEqual(deletes, []);
+        assert.deepEqual(
+            deletes.filter((name) => !kept.includes(name)),
+            [],
+        );
+    });
+
+    it("warns of many hosts, and of an SSH agent that is gone", () => {
+        const warnings = (changes, socket?) => commandRunnerWarnings(planCluster(smallCluster(changes)), socket).join();
         const workers = Array.from({ length: 40 }, (_, index) => host(`w${index}`, 100 + index));
-        assert.equal(
-            warnings({}, () => ({ hostKey })),
-            "",
-        );
-        assert.match(
-            warnings({ workers }, () => ({ hostKey })),
-            /44 hosts, 'runner: plugin'/,
-        );
-        assert.match(
-            warnings({}, (name) => ({ hostKey, proxy: name === "m2" ? { hostKey: "ssh-rsa AAAA" } : undefined })),
-            /login to m2 has an RSA host key/,
-        );
+        assert.equal(warnings({}), "");
+        assert.match(warnings({ workers }), /44 hosts, 'runner: plugin'/);
+        assert.match(warnings({}, `${__dirname}/gone`), /Unset SSH_AUTH_SOCK/);
     });
 });
