@@ -14,9 +14,12 @@ import { masterWarnings } from "./validation/counts";
 import { encryptionWarnings } from "./validation/encryption";
 import { balancedAddress, endpointWarnings } from "./validation/endpoint";
 import { etcdWarnings } from "./validation/etcd";
+import { externalCaWarnings } from "./validation/externalCa";
 import { initWarnings } from "./validation/initHost";
 import { placedLoadBalancers } from "./validation/nodePaths";
 import { packageWarnings } from "./validation/packages";
+import { patchWarnings } from "./validation/patches";
+import { preflightWarnings } from "./validation/preflightErrors";
 import { revokedWarnings } from "./validation/revoked";
 import { check } from "./validation/validate";
 
@@ -100,6 +103,9 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string)
             ...initWarnings(config, count),
             ...endpointWarnings(config),
             ...packageWarnings(config),
+            ...patchWarnings(config),
+            ...preflightWarnings(config),
+            ...externalCaWarnings(config),
             ...validityWarnings(config),
             ...revokedWarnings(config),
             ...encryptionWarnings(config),

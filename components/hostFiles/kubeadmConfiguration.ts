@@ -3,6 +3,7 @@ import type { ClusterPlan } from "../../config/clusterPlan";
 import { merge, type Tree } from "../../config/defaults/merge";
 import type { NodeConfig } from "../../config/schema/cluster";
 import { nodeAddress } from "../../config/schema/nodeAddress";
+import { namedPreflightErrors } from "../../config/validation/preflightErrors";
 import { encryptionArguments } from "./encryptionConfiguration";
 import { etcdEndpoints } from "./etcdEndpoints";
 import { patchesFolder, patchFiles } from "./patches";
@@ -85,7 +86,7 @@ export function workerJoinConfiguration(plan: ClusterPlan, host: NodeConfig): st
  * (hosts/lib/control-plane/upgrade.sh).
  */
 export function upgradeConfiguration(plan: ClusterPlan, host: NodeConfig, role: "master" | "worker"): string {
-    const ignored = plan.kubeadm.ignorePreflightErrors;
+    const ignored = namedPreflightErrors(plan.kubeadm.ignorePreflightErrors);
     const own = {
         ...(ignored.length > 0 ? { ignorePreflightErrors: ignored } : {}),
         ...patches(plan, host, role),
@@ -177,6 +178,7 @@ function nodeRegistration(plan: ClusterPlan, host: NodeConfig): Tree {
         ...(ignored.length > 0 ? { ignorePreflightErrors: ignored } : {}),
     };
     const registration = merge(merge(own, plan.kubeadm.nodeRegistration), host.kubeadm.nodeRegistration);
+    registration.ignorePreflightErrors &&= namedPreflightErrors(registration.ignorePreflightErrors as string[]);
     return plan.pki.external ? ignoringGivenFile(registration) : registration;
 }
 

@@ -39,10 +39,7 @@ export const argumentsOf = z
     .optional()
     .meta({ examples: [[{ name: "v", value: '"4"' }]] });
 
-/** kubeadm does not accept "all" together with other names, and this program adds some. */
-const preflightError = z
-    .string()
-    .regex(/^(?![Aa][Ll][Ll]$)./, "is not the name of one preflight error, such as NumCPU: name each of them");
+const preflightError = z.string().min(1);
 
 const environment = z
     .array(

@@ -21,13 +21,7 @@ const sameAs: Record<CaFile, string> = {
 export function externalCaMistakes(config: CompleteClusterConfig): Mistake[] {
     const { external } = config.pki;
     return external
-        ? [
-              ...caMistakes(external),
-              ...etcdMistakes(config, external),
-              ...contradictions(config),
-              ...addresses(config),
-              ...longNames(config),
-          ]
+        ? [...caMistakes(external), ...etcdMistakes(config, external), ...contradictions(config), ...addresses(config)]
         : [];
 }
 
@@ -144,15 +138,14 @@ function addresses({ masters }: CompleteClusterConfig): Mistake[] {
     );
 }
 
-/** Finds names that are too long for a common name (RFC 5280, ub-common-name). External CAs enforce this limit. */
-function longNames(config: CompleteClusterConfig): Mistake[] {
+/** Warns about names that are too long for a common name (RFC 5280, ub-common-name). Not every CA enforces the limit. */
+export function externalCaWarnings(config: CompleteClusterConfig): string[] {
     const prefix = "system:node:";
     const longest = 64 - prefix.length;
     return placedNodes(config)
-        .filter(({ node }) => node.name.length > longest)
-        .map(({ path, node }) => ({
-            path: `${path}.name`,
-            words: `has ${node.name.length} characters; with pki.external, a name has at most ${longest}, because the common name ${prefix}NAME in a node's certificate has at most 64`,
-            comparedWith: [root],
-        }));
+        .filter(({ node }) => config.pki.external && node.name.length > longest)
+        .map(
+            ({ path, node }) =>
+                `${path}.name: has ${node.name.length} characters; your CA may refuse more than ${longest}, because the common name ${prefix}NAME in a node's certificate has at most 64`,
+        );
 }

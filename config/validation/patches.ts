@@ -8,20 +8,30 @@ import { absenceOf } from "./files";
 import { placedNodes } from "./nodePaths";
 import { sayPath } from "./settingPath";
 
-/** Finds patches with a missing file or invalid content, and patches for components that a host does not run. */
+/** Finds patches with a missing file or invalid content, and patches for components that a worker does not run. */
 export function patchMistakes(config: CompleteClusterConfig): Mistake[] {
-    const unused = (role: "master" | "worker") => (target: string) =>
-        role === "worker"
-            ? target !== "kubeletconfiguration" && "which a worker does not have"
-            : target === "etcd" && config.etcd.topology !== "stacked" && "which does not run on the masters";
     return [
         ...contentMistakes("cluster.kubeadm.patches", config.kubeadm.patches),
-        ...targetMistakes("cluster.kubeadm.patches", config.kubeadm.patches, unused("master")),
         ...(minorOf(config.kubernetesVersion) < 37 ? kubeProxyMistakes(config.kubeadm.patches) : []),
         ...placedNodes(config).flatMap(({ path, role, node: { kubeadm } }) => [
             ...contentMistakes(`${path}.kubeadm.patches`, kubeadm.patches),
-            ...targetMistakes(`${path}.kubeadm.patches`, kubeadm.patches, unused(role)),
+            ...(role === "worker" ? workerMistakes(`${path}.kubeadm.patches`, kubeadm.patches) : []),
         ]),
+    ];
+}
+
+/** Warns about patches for an etcd that the masters do not run. */
+export function patchWarnings(config: CompleteClusterConfig): string[] {
+    if (config.etcd.topology === "stacked") {
+        return [];
+    }
+    const unused = (root: string, patches: Patches): string[] =>
+        Object.keys(patches)
+            .filter((name) => targetOf(name) === "etcd")
+            .map((name) => `${sayPath(root, [name])}: has no effect, because etcd does not run on the masters`);
+    return [
+        ...unused("cluster.kubeadm.patches", config.kubeadm.patches),
+        ...placedNodes(config).flatMap(({ path, node }) => unused(`${path}.kubeadm.patches`, node.kubeadm.patches)),
     ];
 }
 
@@ -67,10 +77,11 @@ function kubeProxyMistakes(patches: Patches): Mistake[] {
         }));
 }
 
-/** @param unused returns why a patch for this target has no effect, or false */
-function targetMistakes(root: string, patches: Patches, unused: (target: string) => string | false): Mistake[] {
-    return Object.keys(patches).flatMap((name) => {
-        const why = unused(targetOf(name));
-        return why ? [{ path: sayPath(root, [name]), words: `is for ${targetOf(name)}, ${why}` }] : [];
-    });
+function workerMistakes(root: string, patches: Patches): Mistake[] {
+    return Object.keys(patches)
+        .filter((name) => targetOf(name) !== "kubeletconfiguration")
+        .map((name) => ({
+            path: sayPath(root, [name]),
+            words: `is for ${targetOf(name)}, which a worker does not have`,
+        }));
 }

@@ -99,7 +99,10 @@ const ownedFields: Record<string, Record<string, Owner>> = {
         containerRuntimeEndpoint: runtime,
         healthzPort: probed("10248"),
         healthzBindAddress: onLoopback,
-        staticPodPath: { words: "kubeadm writes the control plane there", value: () => "/etc/kubernetes/manifests" },
+        staticPodPath: {
+            words: "kubeadm writes the control plane there",
+            value: () => ["/etc/kubernetes/manifests", "/etc/kubernetes/manifests/"],
+        },
     },
     kubeProxyConfiguration: { clusterCIDR: podSubnet },
 };

@@ -237,7 +237,6 @@ export const badConfigs: Record<string, BadConfig[]> = {
                 controlPlane: {},
             },
             nodeRegistration: { name: "x", criSocket: "x", taints: [], ignorePreflightErrors: ["Swap"] },
-            ignorePreflightErrors: ["all"],
         }),
         withSetting("a serving certificate for a node whose address is not known", {
             kubeadm: { kubeletConfiguration: { serverTLSBootstrap: true } },
@@ -315,10 +314,6 @@ export const badConfigs: Record<string, BadConfig[]> = {
             patches: { "etcd+json.yaml": "spec: {}", "etcd.yaml": "- { op: add, path: /spec, value: {} }" },
         }),
         withWorker("a master's patch for a worker", { kubeadm: { patches: { "kube-apiserver.yaml": "spec: {}" } } }),
-        withSetting("a patch for an external etcd", {
-            etcd: { topology: "external", hosts: [host("e1", "192.0.2.31")] },
-            kubeadm: { patches: { "etcd.yaml": "spec: {}" } },
-        }),
     ],
     etcd: badEtcd,
     "many-at-once": [

@@ -49,7 +49,4 @@ export const badExternalCas: BadConfig[] = [
     withExternalCa("kubelets that ask for certificates", {
         kubeadm: { kubeletConfiguration: { rotateCertificates: true, serverTLSBootstrap: true } },
     }),
-    withExternalCa("a long name", {
-        workers: [host("ip-192-0-2-121.eu-west-1.compute.internal.example.com", "192.0.2.21")],
-    }),
 ];
