@@ -137,7 +137,8 @@ function digestOf({ update = "", stdin = "", once = false, connection }: Inputs)
     const { host, port } = (revealed(connection) ?? {}) as Partial<Connection>;
     const parts = JSON.stringify(revealed([update, once ? "" : stdin, host, port]));
     const digest = createHash("sha256").update(parts).digest("base64");
-    return parts.includes(unknownValue) ? unknownValue : asSecretAs(stdin, digest);
+    // In a saved plan, only an unknown secret matches a secret.
+    return asSecretAs(stdin, parts.includes(unknownValue) ? unknownValue : digest);
 }
 
 function stateOf({ connection, delete: last, lastStdin }: Inputs, checked: Checked, stdout: string): State {

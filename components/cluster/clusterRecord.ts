@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
+import { unknownValue } from "@pulumi/pulumi/runtime/rpc";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { changeMistakes, changeWarnings, type SettingsRecord, settingsRecord } from "../../config/settingChanges";
 import { ConfigError } from "../../config/validation/configError";
@@ -49,8 +50,10 @@ export async function checkedRecord(
         resources.filter(irreplaceableOutput).map((one) => fingerprintOf(one, state, record)),
     );
     refuseReplaced(all.filter(({ former, present }) => former !== undefined && former !== present));
-    const known = all.flatMap(({ name, present }) => (present ? [[name, present]] : []));
-    return { format: stateFormat, fingerprints: Object.fromEntries(known), settings: settingsRecord(plan) };
+    // A saved plan must have each name that the run records.
+    const ofNew = pulumi.runtime.isDryRun() ? unknownValue : undefined;
+    const entries = all.flatMap(({ name, present = ofNew }) => (present ? [[name, present]] : []));
+    return { format: stateFormat, fingerprints: Object.fromEntries(entries), settings: settingsRecord(plan) };
 }
 
 function compareSettings(previous: SettingsRecord, plan: ClusterPlan, cluster: pulumi.Resource): void {

@@ -14,6 +14,9 @@ export const caFiles = { given: "/run/kubeadm-ha/cluster-ca.crt", node: "/etc/ku
 
 const hour = 3_600_000;
 
+/** A function, because pulumi.all would copy an IdentityIssuer without its methods. */
+type Issue = (identity: IssuedIdentity) => Identity;
+
 export interface StepIdentitiesArgs {
     plan: ClusterPlan;
     ca: CaPair;
@@ -30,7 +33,7 @@ export interface StepIdentitiesArgs {
  */
 export class StepIdentities {
     /** Undefined if the user keeps the CA's key. */
-    private readonly issuer?: pulumi.Output<IdentityIssuer>;
+    private readonly issuer?: pulumi.Output<Issue>;
     /** The load balancers' certificate, if the user keeps the CA's key. They share it: each one costs a signature. */
     private observer?: ClientCertificate;
 
@@ -38,9 +41,10 @@ export class StepIdentities {
         const { certificate, privateKey } = args.ca;
         this.issuer =
             privateKey &&
-            pulumi
-                .all([certificate, privateKey])
-                .apply(([pem, key]) => new IdentityIssuer({ certificate: pem, privateKey: key }));
+            pulumi.all([certificate, privateKey]).apply(([pem, key]): Issue => {
+                const issuer = new IdentityIssuer({ certificate: pem, privateKey: key });
+                return (identity) => issuer.issue(identity);
+            });
     }
 
     /** Kubeconfig for a step on a master. */
@@ -116,16 +120,14 @@ export class StepIdentities {
     /** @param share validity, relative to that of the masters' certificates */
     private issue(identity: IssuedIdentity, share = 1): pulumi.Output<Identity> {
         const validity = validityHours(this.args.plan) * hour;
-        const issuer = this.issuer as pulumi.Output<IdentityIssuer>;
-        // pulumi.all would copy the object without its methods.
-        return this.args.until.apply((until) =>
-            issuer.apply((known) => {
-                const begin = Date.parse(until) - validity;
-                const notAfter = new Date(begin + share * validity);
-                const notBefore = new Date(begin - hour); // for hosts whose clock is behind
-                return known.issue({ notBefore, notAfter, ...identity });
-            }),
-        );
+        const issuer = this.issuer as pulumi.Output<Issue>;
+        // A saved plan fixes the dependencies. A preview does not see those inside the `apply` of an unknown value.
+        return pulumi.all([this.args.until, issuer]).apply(([until, issue]) => {
+            const begin = Date.parse(until) - validity;
+            const notAfter = new Date(begin + share * validity);
+            const notBefore = new Date(begin - hour); // for hosts whose clock is behind
+            return issue({ notBefore, notAfter, ...identity });
+        });
     }
 }
 
