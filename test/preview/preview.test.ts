@@ -59,6 +59,7 @@ describe("previews while ten hosts and the API server are down", function () {
             assert.deepEqual([...hosts].sort(), ["lb", ...masters, ...workers]);
             assert.deepEqual(steps.filter((name) => !/^plan-(lb|m\d|w\d)-/.test(name)).sort(), [
                 "plan-access",
+                "plan-deletion-guard",
                 "plan-encryption",
                 "plan-first-master-found",
                 "plan-kubeadm-addons",
@@ -110,8 +111,10 @@ describe("previews while ten hosts and the API server are down", function () {
             ([, name]) => name,
         );
         // The state has the connection only for steps that run if the host leaves.
-        const ofNodes = [...masters, ...workers].flatMap((node) => [`${node}-host`, `${node}-node`]);
-        assert.deepEqual(updates.sort(), ["lb-install-load-balancer", ...ofNodes].sort());
+        const ofNodes = [...masters, ...workers].flatMap((node) =>
+            ["hold", "host", "leave-hold", "node"].map((step) => `${node}-${step}`),
+        );
+        assert.deepEqual(updates.sort(), ["deletion-guard", "lb-hold", "lb-install-load-balancer", ...ofNodes].sort());
     });
 });
 

@@ -26,11 +26,11 @@ for (const runner of ["command", "plugin"]) {
 
         before(async () => {
             cluster = await StandInCluster.start("c");
-            const [lb, m1, w1, w2] = guardedHosts(
+            const [lb, m1, m2, w1, w2] = guardedHosts(
                 file("guarded"),
-                [10, 11, 21, 22].map((number) => `127.0.0.${number}`),
+                [10, 11, 12, 21, 22].map((number) => `127.0.0.${number}`),
             );
-            hosts = { lb, m1, w1, w2 };
+            hosts = { lb, m1, m2, w1, w2 };
             cluster.hosts.runWith(`bash ${join(__dirname, "../support/engine/guardedHost.sh")} ${file("guarded")}`);
             project = readFileSync(file("Pulumi.yaml"), "utf8");
             if (runner === "command") {
@@ -49,11 +49,19 @@ for (const runner of ["command", "plugin"]) {
             assert.equal(cluster.stack.stateFile().includes("pulumi:providers:kubeadm-ha"), runner === "plugin");
         });
 
-        it("undoes a failed join", () => {
+        it("undoes the failed join of a master", () => {
+            configure({}, ["w1"], { masters: cluster.config({}, ["m1", "m2"]).masters });
+            failsAt("m2", "join");
+            configure();
+            assert.deepEqual(up().m2, ["leave", "reset"]);
+        });
+
+        // Its join does not wait for the resource that makes it leave (docs/tested.md).
+        it("resets a worker whose join has failed", () => {
             configure({}, ["w1", "w2"]);
             failsAt("w2", "join");
             configure();
-            assert.deepEqual(up().w2, ["leave", "reset"]);
+            assert.match(up().w2.join(), /^(leave,)?reset$/);
         });
 
         it("names the changed files in a plan", () => {
@@ -68,7 +76,7 @@ for (const runner of ["command", "plugin"]) {
         it("runs a failed change again when it is taken back", () => {
             failsAt("w1", "prepare");
             configure();
-            assert.deepEqual(up(), { lb: [], m1: [], w1: ["prepare"], w2: [] });
+            assert.deepEqual(up(), { lb: [], m1: [], m2: [], w1: ["prepare"], w2: [] });
             assert.deepEqual(cluster.stack.plan(), []);
         });
 
