@@ -18,6 +18,7 @@ const order = [
     ["config/validation"],
     ["config/defaults"],
     ["config/schema", "config/kubernetesReleases"],
+    ["config/files"],
 ];
 
 interface Import {

@@ -1,0 +1,8 @@
+import { FileError } from "./fileError";
+
+/** Largest file or download. Calico's manifest has 0.3 MiB, and a workers file with 5,000 hosts about 1 MiB. */
+export const maxBytes = 16 * 2 ** 20;
+
+export function tooLarge(source: string): FileError {
+    return new FileError(`${source} is larger than the limit of ${maxBytes / 2 ** 20} MiB; is it the right file?`);
+}
