@@ -36,7 +36,7 @@ export function readStack(config = new pulumi.Config()): StackConfig {
     const secrets = Object.fromEntries(
         ["etcdClientKey", "s3SecretAccessKey"].map((name) => [name, config.getSecret(name)]),
     );
-    return { ...cluster, masterCount, ...secrets, ...sshSecretsOf(config) };
+    return { ...checked.given, masterCount, ...secrets, ...sshSecretsOf(config) };
 }
 
 /** Finds unknown settings. Pulumi accepts any name, so a misspelt setting would have no effect and cause no error. */

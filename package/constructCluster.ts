@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ConstructResult } from "@pulumi/pulumi/provider";
 import { KubeadmCluster, type LateClusterArgs } from "../components";
-import { ConfigError } from "../config/validation/configError";
+import { abridged, ConfigError } from "../config/validation/configError";
 
 /** Creates a cluster for a program in another language. */
 export async function constructCluster(
@@ -25,6 +25,9 @@ export async function constructCluster(
 function inProperties({ mistakes }: ConfigError): Error {
     return new pulumi.InputPropertiesError({
         message: "the configuration is invalid",
-        errors: mistakes.map(({ path, words }) => ({ propertyPath: path.replace(/^cluster\./, ""), reason: words })),
+        errors: abridged(mistakes).map(({ path, words }) => ({
+            propertyPath: path.replace(/^cluster\./, ""),
+            reason: words,
+        })),
     });
 }

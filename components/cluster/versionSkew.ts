@@ -11,10 +11,11 @@ import { lastOutputs } from "../pulumi/lastOutputs";
  * @throws ConfigError
  */
 export async function refuseUnsupportedUpgrade(
-    to: string,
+    version: string,
     outputs?: Record<string, unknown>,
 ): Promise<string | undefined> {
-    if (!kubernetesVersion.safeParse(to).success) {
+    const { data: to } = kubernetesVersion.safeParse(version);
+    if (to === undefined) {
         return undefined; // KubeadmCluster reports it, with all other mistakes
     }
     const { kubernetesVersion: last } = outputs ?? (await lastOutputs());

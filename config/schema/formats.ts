@@ -97,14 +97,12 @@ export const hostAndPort = form({
     example: "api.example.com:6443",
 });
 
-/** Kubernetes version that this program supports: 1.x.y, without v. */
+/** Kubernetes version that this program supports: 1.x.y. A v before it, as kubectl prints it, is dropped. */
 export const kubernetesVersion = form({
-    pattern: /^1\.(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)$/,
+    pattern: /^v?1\.(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)$/,
     accepts: isBuilt,
-    words: (value) => {
-        if (/^v1\.\d+\.\d+$/.test(value)) {
-            return "begins with a v; the form is 1.x.y";
-        }
+    words: (written) => {
+        const value = withoutV(written);
         if (/^1\.\d+$/.test(value)) {
             return "has no patch version; the form is 1.x.y";
         }
@@ -119,7 +117,13 @@ export const kubernetesVersion = form({
             : `is newer than 1.${newestMinor}, the newest version that this kubeadm-ha was tested with; update kubeadm-ha`;
     },
     example: exampleVersion,
-});
+})
+    .overwrite(withoutV)
+    .meta({ examples: [exampleVersion] });
+
+function withoutV(version: string): string {
+    return version.replace(/^v/, "");
+}
 
 /** IPv4 network in CIDR notation; its address must be the network address. */
 export const cidr = form({

@@ -35,8 +35,7 @@ function wrongType(value: unknown, expected: string): string {
     if (value === null) {
         return `is empty (null); set ${wanted}`;
     }
-    const advice = isPlainInQuotes(value, expected) ? " (remove the quotes)" : "";
-    return `is ${kindOf(value)}, but must be ${wanted}${advice}`;
+    return `is ${kindOf(value)}, but must be ${wanted}`;
 }
 
 /** Names of the types that zod expects. */
@@ -64,11 +63,6 @@ function kindOf(value: unknown): string {
         default:
             return "a mapping (key: value)";
     }
-}
-
-function isPlainInQuotes(value: unknown, expected: string): boolean {
-    const plain = expected === "boolean" ? /^(true|false)$/ : /^\d+$/;
-    return typeof value === "string" && ["number", "int", "boolean"].includes(expected) && plain.test(value);
 }
 
 /** Describes an issue in a union with a discriminator (packages.source). Other unions have their own messages. */

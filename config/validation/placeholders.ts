@@ -15,6 +15,7 @@ const rounds = 8;
  */
 export function withStandIns(input: unknown, touched: (path: SettingPath) => void): CompleteClusterConfig | undefined {
     let repaired = input;
+    const copies = new WeakSet<object>();
     for (let round = 0; round < rounds; round++) {
         const parsed = clusterConfig.safeParse(repaired);
         if (parsed.success) {
@@ -25,7 +26,7 @@ export function withStandIns(input: unknown, touched: (path: SettingPath) => voi
                 // If a placeholder does not help, the next round removes the setting around it, and so on.
                 const place = replaceable(path, round);
                 touched(place);
-                repaired = replaced(repaired, place, standIn(place));
+                repaired = replaced(repaired, place, standIn(place), copies);
             }
         }
     }
@@ -74,8 +75,11 @@ function standIn(path: SettingPath): unknown {
     }
 }
 
-/** Returns a copy with a different value at a path; undefined removes the setting. */
-function replaced(input: unknown, path: SettingPath, value: unknown): unknown {
+/**
+ * Returns a copy with a different value at a path; undefined removes the setting.
+ * @param copies are changed in place, so that a list is not copied again for each of its entries
+ */
+function replaced(input: unknown, path: SettingPath, value: unknown, copies: WeakSet<object>): unknown {
     const [key, ...rest] = path;
     if (key === undefined) {
         return value;
@@ -83,8 +87,9 @@ function replaced(input: unknown, path: SettingPath, value: unknown): unknown {
     if (typeof input !== "object" || input === null) {
         return input;
     }
-    const copy = (Array.isArray(input) ? [...input] : { ...input }) as Tree;
-    const below = rest.length === 0 ? value : replaced(valueAt(input, [key]), rest, value);
+    const copy = (copies.has(input) ? input : Array.isArray(input) ? [...input] : { ...input }) as Tree;
+    copies.add(copy);
+    const below = rest.length === 0 ? value : replaced(valueAt(input, [key]), rest, value, copies);
     if (below === undefined) {
         delete copy[key];
     } else {

@@ -66,7 +66,8 @@ function told(issue: Issue, value: unknown, schema: JsonSchema): Pick<Mistake, "
         return { words: issue.message };
     }
     if (issue.code === "invalid_type" && issue.expected === "string" && isRightInQuotes(value, setting)) {
-        return { words: `${value} ${issue.message}; put it in quotes: "${value}"` };
+        // What the user wrote is lost: 007 has become 7, and 1.10 has become 1.1.
+        return { words: `${issue.message}; put it in quotes, or use 'pulumi config set --type string'` };
     }
     // For an enum, the message already lists all values.
     return { words: `${shown(value)} ${issue.message}`, example: issue.code === "invalid_value" ? undefined : example };

@@ -21,3 +21,8 @@ export function valueAt(input: unknown, path: SettingPath): unknown {
 export function isAtOrBelow(path: string, other: string): boolean {
     return path === other || path.startsWith(`${other}.`) || path.startsWith(`${other}[`);
 }
+
+/** Returns a formatted path and those above it. */
+export function pathsAtOrAbove(path: string): string[] {
+    return [...[...path.matchAll(/[.[]/g)].map(({ index }) => path.slice(0, index)), path];
+}

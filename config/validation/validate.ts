@@ -1,5 +1,6 @@
+import type { z } from "zod";
 import { withProfile } from "../defaults/cisProfile";
-import { type CompleteClusterConfig, clusterConfig } from "../schema/cluster";
+import { type ClusterConfig, type CompleteClusterConfig, clusterConfig } from "../schema/cluster";
 import { type JsonSchema, jsonSchemaOf } from "../schema/jsonSchema";
 import { adoptionMistakes } from "./adoption";
 import { anonymousMistakes } from "./anonymousRequests";
@@ -19,34 +20,45 @@ import { networkMistakes } from "./networks";
 import { packageMistakes } from "./packages";
 import { patchMistakes } from "./patches";
 import { withStandIns } from "./placeholders";
+import { withoutQuotes } from "./quotedValues";
 import { removedSettings } from "./removedSettings";
 import { ownedMistakes } from "./reservedArguments";
 import { revokedMistakes } from "./revoked";
 import { schemaMistakes } from "./schemaIssues";
 import { servingMistakes } from "./servingCertificates";
-import { isAtOrBelow, sayPath } from "./settingPath";
+import { pathsAtOrAbove, sayPath } from "./settingPath";
 import { taintMistakes } from "./taints";
 
 const root = "cluster";
 
-/** Configuration with all defaults, or all its mistakes. */
-export type Checked = { config: CompleteClusterConfig } | { mistakes: Mistake[] };
+/** Configuration with all defaults and, as `given`, without them; or all its mistakes. */
+export type Checked = { config: CompleteClusterConfig; given: ClusterConfig } | { mistakes: Mistake[] };
 
 /** Checks each setting with the schema, then compares settings with each other. */
-export function check(input: unknown, count: number | undefined): Checked {
-    const parsed = clusterConfig.safeParse(input, { error: sayIssue, reportInput: true });
+export function check(written: unknown, count: number | undefined): Checked {
+    const { input, parsed } = parse(written);
     const ofCount = countMistakes(count);
     const possible = ofCount.length > 0 ? undefined : count;
     if (parsed.success) {
         const config = withProfile(parsed.data);
         const mistakes = [...ofCount, ...comparisons(config, possible)];
-        return mistakes.length > 0 ? { mistakes } : { config };
+        const given = { ...(input as ClusterConfig), kubernetesVersion: config.kubernetesVersion };
+        return mistakes.length > 0 ? { mistakes } : { config, given };
     }
     const told = schemaMistakes(parsed.error.issues, root, input, jsonSchema());
-    const unsure = told.flatMap(({ path, meant }) => meant ?? path);
-    const repaired = withStandIns(input, (path) => unsure.push(sayPath(root, path)));
+    const unsure = new Set(told.map(({ path, meant }) => meant ?? path));
+    const repaired = withStandIns(input, (path) => unsure.add(sayPath(root, path)));
     const found = repaired ? comparisons(withProfile(repaired), possible) : [];
     return { mistakes: [...told, ...ofCount, ...found.filter((mistake) => !followsFrom(mistake, unsure))] };
+}
+
+function parse(written: unknown): { input: unknown; parsed: z.ZodSafeParseResult<CompleteClusterConfig> } {
+    const attempt = (input: unknown) => ({
+        input,
+        parsed: clusterConfig.safeParse(input, { error: sayIssue, reportInput: true }),
+    });
+    const first = attempt(written);
+    return first.parsed.success ? first : attempt(withoutQuotes(written, jsonSchema()));
 }
 
 let known: JsonSchema | undefined;
@@ -83,6 +95,6 @@ function comparisons(config: CompleteClusterConfig, count: number | undefined): 
 }
 
 /** Checks whether a mistake may only be a consequence of other invalid settings. */
-function followsFrom({ path, comparedWith = [] }: Mistake, unsure: string[]): boolean {
-    return unsure.some((one) => isAtOrBelow(path, one) || comparedWith.some((other) => isAtOrBelow(other, one)));
+function followsFrom({ path, comparedWith = [] }: Mistake, unsure: Set<string>): boolean {
+    return [path, ...comparedWith].flatMap(pathsAtOrAbove).some((one) => unsure.has(one));
 }

@@ -35,7 +35,7 @@ export const badConfigs: Record<string, BadConfig[]> = {
         withSetting("an empty list of masters", { masters: [] }),
         withSetting("a setting with nothing behind it", { workers: null, ssh: null }),
         withSetting("a version that YAML reads as a number", { kubernetesVersion: 1.36 }),
-        withSetting("a port as text", { ssh: { port: "22" } }),
+        withSetting("a port as text that may be octal", { ssh: { port: "022" } }),
         withSetting("a port with a fraction", { ssh: { port: 22.5 } }),
         withSetting("ports out of range", { ssh: { port: 0 }, loadBalancer: { host: "192.0.2.10", port: 65536 } }),
         withSetting("the load balancer as an address", { loadBalancer: "192.0.2.10" }),
@@ -163,7 +163,7 @@ export const badConfigs: Record<string, BadConfig[]> = {
     ],
     "load-balancers": badLoadBalancers,
     versions: [
-        withSetting("with a v", { kubernetesVersion: "v1.37.2" }),
+        withSetting("with a v, without the last part", { kubernetesVersion: "v1.37" }),
         withSetting("without the last part", { kubernetesVersion: "1.36" }),
         withSetting("a release candidate", { kubernetesVersion: "1.36.0-rc.1" }),
         withSetting("a channel", { kubernetesVersion: "stable" }),
@@ -288,7 +288,7 @@ export const badConfigs: Record<string, BadConfig[]> = {
             clusterConfiguration: { apiserver: {}, dns: { type: "x" } },
         }),
         withKubeadm("a feature gate as text", {
-            clusterConfiguration: { featureGates: { NodeLocalCRISocket: "true" } },
+            clusterConfiguration: { featureGates: { NodeLocalCRISocket: "on" } },
         }),
         withKubeadm("an algorithm that is none", { clusterConfiguration: { encryptionAlgorithm: "RSA" } }),
         withKubeadm("a duration that is none", { clusterConfiguration: { certificateValidityPeriod: "1 year" } }),
@@ -320,7 +320,7 @@ export const badConfigs: Record<string, BadConfig[]> = {
         {
             title: "form, comparison and count together",
             cluster: {
-                kubernetesVersion: "v1.37.2",
+                kubernetesVersion: "1.37",
                 endpoint: "api.example.com",
                 masters: [host("M1", "192.0.2.11"), host("m2", "10.96.0.5"), host("m3", "10.96.0.5")],
                 workers: [host("w1", "not a host")],
