@@ -129,8 +129,8 @@ function readResults(): Results {
 
 function writePage(): void {
     const { note, sections: measured } = readResults();
-    const sections = benches.flatMap(({ name }) => measured[name] ?? []);
-    const missing = benches.map(({ name }) => name).filter((name) => !measured[name]);
+    const sections = benches.flatMap(({ name }) => (measured[name] ? [{ ...measured[name], name }] : []));
+    const missing = benches.filter(({ name }) => !measured[name]);
     const machine = `${cpus().length} cores, ${Math.round(totalmem() / 2 ** 30)} GiB`;
     writeFileSync(join(docs, "performance.md"), pageOf({ sections, machine, note, missing }));
 }

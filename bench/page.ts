@@ -1,43 +1,55 @@
-import type { Section, Table } from "./section";
+import type { Bench, Section, Table } from "./section";
+
+type NamedSection = Section & { name: string };
 
 export interface Page {
-    sections: Section[];
+    /** With the name of the benchmark that measures each. */
+    sections: NamedSection[];
     /** Machine that the benchmarks ran on. */
     machine: string;
     /** What else a reader must know about the measurements. */
     note?: string;
-    /** Names of benchmarks without results. */
-    missing: string[];
+    /** Benchmarks without results. */
+    missing: Pick<Bench, "name" | "words">[];
 }
 
 const head = `# Performance
 
 \`npm run bench\` writes this page. It runs both sides of each comparison alternately on one machine, and reports the
-medians. The seconds are valid only for that machine (%MACHINE%), so compare the ratios. \`npm run bench -- NAME\`
-measures one part again and keeps the others.
+medians, with the range in brackets. The seconds are valid only for that machine (%MACHINE%), so compare the ratios.
+[The lab](lab.md#commands) has the times of the everyday commands.
 `;
 
 /** Returns the text of docs/performance.md. */
 export function pageOf({ sections, machine, note, missing }: Page): string {
-    const notes = [
-        ...(note ? [note] : []),
-        ...(missing.length > 0 ? [`Not measured yet: ${missing.map((what) => `\`${what}\``).join(", ")}.`] : []),
-    ];
-    return [head.replace("%MACHINE%", machine), ...notes.map((text) => `${text}\n`), ...sections.map(partOf)].join(
-        "\n",
-    );
+    return [
+        head.replace("%MACHINE%", machine),
+        ...(note ? [`${note}\n`] : []),
+        ...sections.map(partOf),
+        ...(missing.length > 0 ? [partOfMissing(missing)] : []),
+    ].join("\n");
 }
 
-function partOf({ title, date, words, tables, pictures, limits }: Section): string {
+function partOf({ name, title, outdated, words, tables, pictures, limits }: NamedSection): string {
     const blocks = [
         `## ${title}`,
+        `Command: ${commandOf(name)}`,
+        ...(outdated ? [`**These figures are not current.** ${outdated}`] : []),
         ...words,
         ...tables.map(asMarkdown),
         ...pictures.map(({ file, words: alternative }) => `![${alternative}](${file})`),
         ...limits,
-        `Measured on ${date.slice(0, 10)}.`,
     ];
     return `${blocks.join("\n\n")}\n`;
+}
+
+function partOfMissing(missing: Page["missing"]): string {
+    const rows = missing.map(({ name, words }) => [commandOf(name), words]);
+    return `## Without a result\n\n${asMarkdown({ titles: ["command", "measures"], rows })}\n`;
+}
+
+function commandOf(name: string): string {
+    return `\`npm run bench -- ${name}\``;
 }
 
 function asMarkdown({ titles, rows }: Table): string {

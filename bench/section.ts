@@ -1,8 +1,10 @@
 /** Result of one benchmark: a section of docs/performance.md. */
 export interface Section {
     title: string;
-    /** Time of the measurement, in ISO format. */
+    /** Time of the measurement, in ISO format. The page does not show it. */
     date: string;
+    /** Why the figures no longer describe the code. Set by hand in docs/performance.json; a new measurement removes it. */
+    outdated?: string;
     /** Paragraphs before the tables. */
     words: string[];
     tables: Table[];

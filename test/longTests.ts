@@ -2,6 +2,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { projectFolder } from "../toolchain/projectState";
+import { scenarios } from "./scenarios";
 import { mocha, type Stage } from "./stages";
 
 /** The last run of a test file on clusters, with its @long tests. */
@@ -137,13 +138,17 @@ export function staleTests(): Map<string, string[]> {
     return stale;
 }
 
-/** The results as a Markdown table, for docs/tested.md. */
+/** All tests with their results as a Markdown table, for docs/tested.md. */
 export function resultTable(results: LongTest[]): string {
-    const rows = results.map(({ name, commit, date, minutes, passed, failed, writes }) => {
-        const result = failed === 0 ? `${passed} passed` : `${passed} passed, ${failed} failed`;
-        return `| \`${name}\` | ${result} | ${writes || "–"} | ${minutes} min | ${date} | ${commit} |`;
+    const rows = Object.entries(scenarios).map(([name, scenario]) => {
+        const result = results.find((one) => one.name === name);
+        return `| \`${name}\` | ${scenario} | ${result ? formatResult(result) : "none recorded | |"} |`;
     });
-    return ["| test | result | writes | time | date | commit |", "|---|---|---|---|---|---|", ...rows].join("\n");
+    return ["| name | scenario | result | writes | time |", "|---|---|---|---|---|", ...rows].join("\n");
+}
+
+function formatResult({ passed, failed, writes, minutes }: LongTest): string {
+    return `${passed} passed${failed > 0 ? `, **${failed} failed**` : ""} | ${writes || "–"} | ${minutes} min`;
 }
 
 function record(result: LongTest): void {

@@ -1,5 +1,5 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname } from "node:path";
 import { type CutsOutcome, verdictOf } from "./cuts";
 import { type Cell, cellName } from "./matrix";
 import { pointInWords } from "./point";
@@ -83,31 +83,36 @@ Each test causes one fault while \`pulumi up\` changes a cluster in [the lab](la
 
 1. The fault happens at one point of the operation. Points are the commands of the steps and the phases of kubeadm.
 2. If the fault needs a person, the test does that work: it switches a host on, or connects a network.
-3. One \`pulumi up --yes\` repairs the cluster. The column "repair" shows how long it takes.
+3. One \`pulumi up --yes\` repairs the cluster.
 4. The state, the hosts and the cluster are compared with those of a run without a fault.
 
 A series interrupts one operation several times. Each \`pulumi up\` is interrupted at the first point that is new. The last one
 is not interrupted, and repairs everything.
 
-If a host loses power, data that its file system has not written yet is lost, as on a real disk: new files come back empty
-(lab/host/pull-plug.sh). Tests before 2026-11-29 kept this data. They are listed as "power lost".
+With "unwritten files empty", a host that loses power also loses what its file system has not written yet, as on a real disk
+(\`lab/host/pull-plug.sh\`). With "power lost" alone, it keeps that data.
 
-The column "commit" shows the tested version. Some of these commits were rewritten later and are not in the history.
+Changes of the clock are not tested, because the lab's hosts share the clock of the machine. No \`pulumi up\` can repair a quorum that is
+lost for good: see [Recovery](recovery.md).
 
-\`npm run test:faults -- --report\` writes this page, which has finished tests only. \`npm run test:faults -- --list\` shows
-the others. Changes of the clock cannot be tested, because the lab's hosts share the clock of the machine.
+## Run them
+
+| command | what it does |
+|---|---|
+| \`npm run test:hosts\` | Interrupts [whole steps](step-tests.md) without a cluster. It is a part of \`npm test\`. |
+| \`npm run test:long -- faults\` | Runs a fixed sample on a cluster ([result](tested.md#long-tests)). |
+| \`npm run test:faults\` | Runs the tests that have no result yet, which takes hours to days. You can stop it and continue later. \`--list\` only names them, and \`--again\` repeats the others, too. |
+| \`npm run test:faults -- --report\` | Writes this page. |
+
+## Results
+
+The table counts the last result of each test, whichever version of the program ran it. **A result says nothing about later changes of the steps.**
+[results.jsonl](../test/faults/results.jsonl) has the version, the point and the time of the repair for each one.
 
 ${count("ok")} faults were repaired, ${count("wrong")} were not.
 
 ${overview(measured)}
-
-${readFileSync(join(__dirname, "defects.md"), "utf8")}
-## All tests
-
-| operation | fault | point | outcome | repair | commit |
-|---|---|---|---|---|---|
-${measured.map(row).sort().join("\n")}
-`;
+${failures(measured)}`;
 }
 
 /** Table with the number of successful and failed cells for each fault and operation. */
@@ -123,11 +128,15 @@ function overview(results: Result[]): string {
     return [["repaired", ...operations], ["", ...operations].map(() => "---"), ...rows].map(tableRow).join("\n");
 }
 
-function row({ operation, fault, point, outcome, wrong, repairSeconds, inRow, commit }: Result): string {
-    const words = outcome === "ok" ? "ok" : wrong.join("; ").replace(/\s+/g, " ").slice(0, 200);
-    const cuts = inRow ? `, series of ${inRow}` : "";
-    const repair = repairSeconds === undefined ? "end of series" : `${repairSeconds} s`;
-    return tableRow([operation, fault, point, words + cuts, repair, commit]);
+/** Section with the faults that were not repaired. Empty if there are none. */
+function failures(results: Result[]): string {
+    const rows = results
+        .filter(({ outcome }) => outcome === "wrong")
+        .map(({ operation, fault, point, wrong }) =>
+            tableRow([operation, fault, point, wrong.join("; ").replace(/\s+/g, " ").slice(0, 200)]),
+        );
+    const head = "\n## Not repaired\n\n| operation | fault | point | problem |\n|---|---|---|---|";
+    return rows.length === 0 ? "" : `${[head, ...rows.sort()].join("\n")}\n`;
 }
 
 function tableRow(cells: string[]): string {

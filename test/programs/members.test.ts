@@ -64,7 +64,7 @@ describe("members of a real etcd", function () {
 
         it("accept writes after the documented commands", () => {
             const page = readFileSync(join(projectFolder, "docs/operations/README.md"), "utf8");
-            succeeds([...(page.match(/^etcdctl .*/gm) ?? []), "etcdctl put key x", "refuse_dead_member"].join("\n"));
+            succeeds([...(page.match(/^ +etcdctl .*/gm) ?? []), "etcdctl put key x", "refuse_dead_member"].join("\n"));
         });
     });
 

@@ -2,36 +2,43 @@ import { strict as assert } from "node:assert";
 import { pageOf } from "../../../bench/page";
 
 describe("benchmark page", () => {
-    it("shows the text, tables, images, limits and date of each section, in this order", () => {
-        const section = {
-            title: "Grow",
-            date: "2026-01-31T12:00:00.000Z",
-            words: ["From three to five."],
-            tables: [{ titles: ["", "ratio"], rows: [["grow", "1.10 ×"]] }],
-            pictures: [{ file: "grow.svg", words: "steps over time" }],
-            limits: ["One machine."],
-        };
+    const machine = "2 cores, 24 GiB";
+    const section = {
+        name: "grow",
+        title: "Grow",
+        date: "2026-01-31T12:00:00.000Z",
+        words: ["From three to five."],
+        tables: [{ titles: ["", "ratio"], rows: [["grow", "1.10 ×"]] }],
+        pictures: [{ file: "grow.svg", words: "steps over time" }],
+        limits: ["One machine."],
+    };
+
+    it("shows the command, text, tables, images and limits of each section, in this order, and no date", () => {
         const [head, ...parts] = pageOf({
             sections: [section, section],
-            machine: "2 cores, 24 GiB",
-            note: "It was a busy day.",
-            missing: ["up"],
+            machine,
+            note: "The disk is slow.",
+            missing: [],
         }).split("\n## ");
-        assert.match(
-            head,
-            /^# Performance\n[\s\S]*\(2 cores, 24 GiB\)[\s\S]*\n\nIt was a busy day\.\n\nNot measured yet: `up`\.\n$/,
-        );
+        assert.match(head, /^# Performance\n[\s\S]*\(2 cores, 24 GiB\)[\s\S]*\n\nThe disk is slow\.\n$/);
         const expected = [
             "Grow",
+            "Command: `npm run bench -- grow`",
             "From three to five.",
             "|  | ratio |\n|---|---|\n| grow | 1.10 × |",
             "![steps over time](grow.svg)",
-            "One machine.",
-            "Measured on 2026-01-31.\n",
-        ];
-        assert.deepEqual(
-            parts.map((part) => part.trimEnd()),
-            [expected, expected].map((all) => all.join("\n\n").trimEnd()),
-        );
+            "One machine.\n",
+        ].join("\n\n");
+        assert.deepEqual(parts, [expected, expected]);
+    });
+
+    it("marks outdated figures before it shows them", () => {
+        const page = pageOf({ sections: [{ ...section, outdated: "Joins have changed." }], machine, missing: [] });
+        assert.match(page, /\n\*\*These figures are not current\.\*\* Joins have changed\.\n\nFrom three to five/);
+    });
+
+    it("lists the benchmarks without a result", () => {
+        const page = pageOf({ sections: [], machine, missing: [{ name: "up", words: "many workers" }] });
+        assert.match(page, /\n## Without a result\n[\s\S]*\n\| `npm run bench -- up` \| many workers \|\n$/);
     });
 });

@@ -74,18 +74,16 @@ describe("fault report", () => {
         assert.equal(page, pageOf(report().results()), "npm run test:faults -- --report");
     });
 
-    it("shows the measured results in tables", () => {
+    it("counts the measured results, and lists only those that were not repaired", () => {
         const page = pageOf([
-            result("a | b", "ok"),
-            result("c", "wrong", ["first\nline", "second"]),
+            result("a", "ok"),
+            result("b | c", "wrong", ["first\nline", "second"]),
             result("d", "not reached"),
             { ...result("e", "ok"), repairSeconds: undefined, inRow: 7 },
         ]);
         assert.match(page, /^2 faults were repaired, 1 were not\.$/m);
         assert.match(page, /^\| repaired \| grow \|\n\| --- \| --- \|\n\| power lost \| 2, 1 not \|$/m);
-        assert.match(page, /^\| grow \| power lost \| at e \| ok, series of 7 \| end of series \| abc1234 \|$/m);
-        assert.match(page, /^\| grow \| power lost \| at a \\\| b \| ok \| 12 s \| abc1234 \|$/m);
-        assert.match(page, /^\| grow \| power lost \| at c \| first line; second \| 12 s \| abc1234 \|$/m);
-        assert.doesNotMatch(page, /at d/);
+        assert.match(page, /^\| grow \| power lost \| at b \\\| c \| first line; second \|$/m);
+        assert.doesNotMatch(page, /\| at [ade] |abc1234|2026-/);
     });
 });
