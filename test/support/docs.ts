@@ -10,12 +10,12 @@ export interface Page {
     text: string;
 }
 
-/** README.md, the other pages in the same folder, and docs/. */
+/** README.md, the other pages in the same folder, docs/, and the npm package's page. */
 export function pages(): Page[] {
     const list = ["ls-files", "--cached", "--others", "--exclude-standard", "--", "*.md"];
     const paths = execFileSync("git", list, { cwd: projectFolder, encoding: "utf8" }).trim().split("\n");
     return paths
-        .filter((path) => /^(docs\/|[^/]+$)/.test(path))
+        .filter((path) => /^(docs\/|package\/npm\.md$|[^/]+$)/.test(path))
         .map((path) => ({ path, text: readFileSync(join(projectFolder, path), "utf8") }));
 }
 

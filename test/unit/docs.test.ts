@@ -3,12 +3,12 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join, normalize } from "node:path";
 import { parse } from "yaml";
 import { planCluster } from "../../config/clusterPlan";
-import { clusterConfig } from "../../config/schema/cluster";
 import { configTable } from "../../config/schema/configTable";
 import { projectFolder } from "../../toolchain/projectState";
 import { longTests, recorded, resultTable, subjects } from "../longTests";
-import { smallCluster } from "../support/configs/examples";
+import { scenarios } from "../scenarios";
 import { codeIn, type Page, pages, readmeStackFile } from "../support/docs";
+import { examplesIn } from "../support/docsExamples";
 import { assertFile } from "../support/golden";
 
 describe("documentation", () => {
@@ -26,6 +26,7 @@ describe("documentation", () => {
     it("can name the tests on clusters whose code has changed", () => {
         const files = readdirSync(join(projectFolder, "test", "cluster")).filter((name) => name.endsWith(".test.ts"));
         assert.deepEqual([...longTests].sort(), files.map((name) => name.replace(".test.ts", "")).sort());
+        assert.deepEqual(Object.keys(scenarios).sort(), [...longTests].sort(), "test/scenarios.ts");
         const paths = Object.values(subjects).flat();
         assert.deepEqual(
             paths.filter((path) => !existsSync(join(projectFolder, path))),
@@ -75,11 +76,26 @@ describe("documentation", () => {
     });
 
     it("shows only settings that the schema accepts", () => {
-        const blocks = all.flatMap((one) => codeIn(one, "yaml").map((code) => ({ path: one.path, code })));
-        assert.ok(blocks.length > 5);
-        for (const { path, code } of blocks.filter(({ code }) => !code.startsWith("#"))) {
-            const { error } = clusterConfig.safeParse({ ...smallCluster(), ...parse(code) });
-            assert.equal(error, undefined, `${path}:\n${code}${error}`);
+        const examples = all.flatMap((one) => examplesIn(one).map((example) => ({ page: one.path, ...example })));
+        assert.ok(examples.length > 100, `only ${examples.length} examples`);
+        assert.deepEqual(
+            examples.filter(({ refusal }) => refusal),
+            [],
+        );
+    });
+
+    it("would notice a wrong setting in each form of an example", () => {
+        const wrong = [
+            "```yaml\nworkerz: []\n```",
+            "```yaml\n# with a comment\nworkerz: []\n```",
+            "```yaml\n# Pulumi.prod.yaml\nconfig:\n  kubeadm-ha:cluster: { kubernetesVersion: 1.37.2 }\n```",
+            '```ts\nnew KubeadmCluster("prod", {\n    kubernetesVersion: "1.37.2",\n});\n```',
+            "Set `lost: maybe` on it.",
+            "Set `virtualIp.failover: quick`.",
+            "Set `pki: { rotation: trust }`.",
+        ];
+        for (const text of wrong) {
+            assert.equal(examplesIn({ path: "page.md", text }).filter(({ refusal }) => refusal).length, 1, text);
         }
     });
 

@@ -1,0 +1,57 @@
+import { strict as assert } from "node:assert";
+import { parse } from "yaml";
+import type { StepInState } from "../../components/cluster/stepsInState";
+import { summary } from "../../components/cluster/summary";
+import { planCluster } from "../../config/clusterPlan";
+import type { HostInState } from "../../recover/clusterInState";
+import { judge, type Recovery } from "../../recover/judgement";
+import { nextSteps, recoveryInWords } from "../../recover/recoveryInWords";
+import { restoreInWords } from "../../recover/restorePlan";
+import type { Survey, Told } from "../../recover/survey";
+import { smallCluster } from "../support/configs/examples";
+import { codeIn, type Page, pages } from "../support/docs";
+
+describe("output in the emergency procedures", () => {
+    const all = pages();
+    const page = (path: string) => all.find((one) => one.path === path) as Page;
+
+    /** The page shows this output, however it is indented. */
+    function assertShows(path: string, output: string): void {
+        const unindented = (text: string) => text.replaceAll(/^ +/gm, "").trim();
+        const shown = codeIn(page(path), "text").map(unindented);
+        assert.ok(
+            shown.some((block) => block.startsWith(unindented(output))),
+            `${path} does not show:\n${output}`,
+        );
+    }
+
+    it("is that of a recovery from a lost quorum", () => {
+        const masters = new Map<string, Told>([
+            ["m1", { etcd: "no-quorum", index: 4711, members: 3 }],
+            ["m2", { unreachable: "…" }],
+            ["m3", { unreachable: "…" }],
+        ]);
+        const survey: Survey = { cluster: "prod", masters, ready: [] };
+        const recovery = judge(survey, "m1") as Recovery;
+        assertShows("docs/recovery.md", recoveryInWords(survey, "m1", recovery));
+        assertShows("docs/recovery.md", nextSteps("m1", recovery));
+    });
+
+    it("is that of a restore", () => {
+        const [m1, ...others] = ["m1", "m2", "m3"].map((name) => ({ name }) as HostInState);
+        const snapshot = { name: "2026-12-20T13-23-50Z", taken: "2026-12-20T13:23:50Z", size: 1 };
+        assertShows(
+            "docs/operations/snapshots.md",
+            restoreInWords({ snapshot, member: m1, master: m1, others, unreachable: [] }),
+        );
+    });
+
+    it("is that of the settings which replace a dead master", () => {
+        const path = "docs/operations/scaling.md";
+        const { masters } = parse(codeIn(page(path), "yaml")[0]);
+        const plan = planCluster(smallCluster({ masters, ssh: { knownHosts: "./known_hosts" } }));
+        const names = ["first-master-found", "m1-join", "m2-join", "m3-join", "w1-join"];
+        const steps = names.map((name) => ({ name }) as StepInState);
+        assertShows(path, summary(plan, steps, "m1"));
+    });
+});
