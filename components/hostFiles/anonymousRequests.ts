@@ -1,5 +1,5 @@
-import { stringify } from "yaml";
 import type { ClusterPlan } from "../../config/clusterPlan";
+import { writeYaml } from "../../config/files/writeYaml";
 import { minorOf } from "../../config/schema/kubernetesVersions";
 import { withApiServerFiles } from "./apiServerFiles";
 
@@ -19,7 +19,7 @@ export function limitingAnonymousRequests(plan: ClusterPlan): ClusterPlan {
 }
 
 function healthOnly(minor: number): string {
-    return stringify({
+    return writeYaml({
         apiVersion: `apiserver.config.k8s.io/${minor < 34 ? "v1beta1" : "v1"}`,
         kind: "AuthenticationConfiguration",
         anonymous: { enabled: true, conditions: healthPaths.map((path) => ({ path })) },

@@ -1,5 +1,5 @@
-import { stringify } from "yaml";
 import type { ClusterPlan } from "../../config/clusterPlan";
+import { writeYaml } from "../../config/files/writeYaml";
 import { withApiServerFiles } from "./apiServerFiles";
 
 const logFolder = "/var/log/kubernetes/audit";
@@ -31,7 +31,7 @@ export function loggingRequests(plan: ClusterPlan): ClusterPlan {
 /** Leaves out what Kubernetes itself requests all the time, except for requests for Secrets. */
 export function auditPolicy(): string {
     const reads = ["get", "list", "watch"];
-    return stringify(
+    return writeYaml(
         {
             apiVersion: "audit.k8s.io/v1",
             kind: "Policy",

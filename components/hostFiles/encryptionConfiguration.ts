@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { stringify } from "yaml";
+import { writeYaml } from "../../config/files/writeYaml";
 import type { EncryptionConfig } from "../../config/schema/encryption";
 
 /** Path on masters. kubeadm makes this folder available to the API server. */
@@ -44,7 +44,7 @@ export function encryptionConfiguration(settings: EncryptionConfig, keys: Map<nu
         },
     };
     const providers = order[0] === plainText ? [{ identity: {} }, secretbox] : [secretbox, { identity: {} }];
-    return stringify({
+    return writeYaml({
         apiVersion: "apiserver.config.k8s.io/v1",
         kind: "EncryptionConfiguration",
         resources: [{ resources: settings.resources, providers }],

@@ -1,6 +1,6 @@
-import { stringify } from "yaml";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { merge } from "../../config/defaults/merge";
+import { writeYaml } from "../../config/files/writeYaml";
 import type { EtcdHostConfig, ExternalEtcdConfig } from "../../config/schema/cluster";
 import { nodeAddress } from "../../config/schema/nodeAddress";
 import { criSocket, kubeadmApi } from "./kubeadmConfiguration";
@@ -36,7 +36,7 @@ export function etcdMemberConfiguration(plan: ClusterPlan, host: EtcdHostConfig)
             },
         },
     };
-    return [initConfiguration, clusterConfiguration].map((tree) => stringify(tree, { lineWidth: 0 })).join("---\n");
+    return [initConfiguration, clusterConfiguration].map((tree) => writeYaml(tree, { lineWidth: 0 })).join("---\n");
 }
 
 /** Configuration of a kubelet that has no API server and runs only static pods. */
@@ -53,5 +53,5 @@ export function etcdKubeletConfiguration(plan: ClusterPlan): string {
     };
     // With webhooks, kubelet does not start, because there is no API server that it could ask.
     const { authentication: _, authorization: __, ...settings } = plan.kubeadm.kubeletConfiguration;
-    return stringify(merge(own, settings), { lineWidth: 0 });
+    return writeYaml(merge(own, settings), { lineWidth: 0 });
 }

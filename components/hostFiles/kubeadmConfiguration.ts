@@ -1,6 +1,6 @@
-import { stringify } from "yaml";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { merge, type Tree } from "../../config/defaults/merge";
+import { writeYaml } from "../../config/files/writeYaml";
 import type { NodeConfig } from "../../config/schema/cluster";
 import { nodeAddress } from "../../config/schema/nodeAddress";
 import { namedPreflightErrors } from "../../config/validation/preflightErrors";
@@ -198,5 +198,5 @@ function patches(plan: ClusterPlan, host: NodeConfig, role: "master" | "worker")
 }
 
 function documents(trees: Tree[]): string {
-    return trees.map((tree) => stringify(tree, { lineWidth: 0, aliasDuplicateObjects: false })).join("---\n");
+    return trees.map((tree) => writeYaml(tree, { lineWidth: 0, aliasDuplicateObjects: false })).join("---\n");
 }

@@ -1,5 +1,5 @@
-import { stringify } from "yaml";
 import type { ClusterPlan } from "../../config/clusterPlan";
+import { writeYaml } from "../../config/files/writeYaml";
 import { minorOf } from "../../config/schema/kubernetesVersions";
 import { apiServerFolder, withApiServerFiles } from "./apiServerFiles";
 
@@ -24,7 +24,7 @@ export function refusingRevokedNodes(plan: ClusterPlan): ClusterPlan {
 
 export function authorizationConfiguration(nodes: string[], minor: number): string {
     const users = nodes.map((node) => `'system:node:${node}'`).join(", ");
-    return stringify(
+    return writeYaml(
         {
             apiVersion: `apiserver.config.k8s.io/${minor < 32 ? "v1beta1" : "v1"}`,
             kind: "AuthorizationConfiguration",
@@ -56,7 +56,7 @@ export function authorizationConfiguration(nodes: string[], minor: number): stri
 function nowhere(): string {
     const cluster = { name: "nowhere", cluster: { server: "https://127.0.0.1:1" } };
     const context = { name: "nowhere", context: { cluster: "nowhere", user: "nobody" } };
-    return stringify({
+    return writeYaml({
         apiVersion: "v1",
         kind: "Config",
         clusters: [cluster],

@@ -1,8 +1,9 @@
 import { isIP } from "node:net";
 import * as pulumi from "@pulumi/pulumi";
 import ipaddr from "ipaddr.js";
-import { parse, stringify } from "yaml";
+import { parse } from "yaml";
 import type { ClusterPlan } from "../../config/clusterPlan";
+import { writeYaml } from "../../config/files/writeYaml";
 import type { NodeConfig } from "../../config/schema/cluster";
 import { hostAndPortOf, splitHostAndPort } from "../../config/schema/formats";
 import { minorOf } from "../../config/schema/kubernetesVersions";
@@ -191,5 +192,5 @@ function pair(place: string, { certificate, privateKey }: IssuedCertificate): Fi
 /** A kubeconfig in kubeadm's format: the hosts' scripts read it line by line. */
 function kubeconfig(name: string, text: pulumi.Output<string>): Files {
     const path = `${kubernetes}/${name}.conf`;
-    return text.apply((known) => [{ path, mode: "0600", content: stringify(parse(known), { lineWidth: 0 }) }]);
+    return text.apply((known) => [{ path, mode: "0600", content: writeYaml(parse(known), { lineWidth: 0 }) }]);
 }

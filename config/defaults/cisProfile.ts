@@ -1,4 +1,4 @@
-import { stringify } from "yaml";
+import { writeYaml } from "../files/writeYaml";
 import type { CompleteClusterConfig } from "../schema/cluster";
 import { merge, type Tree } from "./merge";
 
@@ -178,7 +178,7 @@ function kubelet(name: string, value: unknown, controls: string[], reason: strin
  */
 function admissionConfiguration(): string {
     const latest = { "enforce-version": "latest", "audit-version": "latest", "warn-version": "latest" };
-    return stringify({
+    return writeYaml({
         apiVersion: "apiserver.config.k8s.io/v1",
         kind: "AdmissionConfiguration",
         plugins: [
