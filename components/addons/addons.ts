@@ -1,15 +1,16 @@
-import { readFileSync } from "node:fs";
 // Imported from their own modules: the package's index loads more than a hundred modules, in every command.
 import { NodePatch } from "@pulumi/kubernetes/core/v1/nodePatch";
 import { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
-import { parseAllDocuments } from "yaml";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { flannel } from "./flannel";
-import { type KubernetesObject, Manifest } from "./manifest";
+import { Manifest } from "./manifest";
+import { type NetworkManifest, networkManifest } from "./networkManifest";
 
 export interface AddonsArgs {
     plan: ClusterPlan;
+    /** Default: it is read from the file or URL in `plan`. */
+    manifest?: NetworkManifest;
     kubeconfig: pulumi.Input<string>;
     /** When it is deleted, everything in the cluster is gone, too. */
     wholeCluster: pulumi.Resource;
@@ -62,15 +63,15 @@ export class Addons extends pulumi.ComponentResource {
     }
 
     private network(): pulumi.Output<Manifest>[] {
-        const { plan, wholeCluster, initialized, prepared } = this.args;
+        const { plan, wholeCluster, initialized, prepared, manifest = networkManifest(plan) } = this.args;
         const { cni, podSubnet } = plan.network;
         if (cni === "none") {
             return [];
         }
-        const objects =
-            cni === "flannel"
-                ? flannel({ podSubnet, pluginOnHosts: plan.packages.source === "bundle" })
-                : readManifest(cni.manifest);
+        if (manifest?.warning) {
+            pulumi.log.warn(manifest.warning, this);
+        }
+        const objects = manifest?.objects ?? flannel({ podSubnet, pluginOnHosts: plan.packages.source === "bundle" });
         const options = {
             parent: this,
             provider: this.provider,
@@ -97,21 +98,4 @@ export class Addons extends pulumi.ComponentResource {
             },
         );
     }
-}
-
-/** The objects of a manifest, from a file or a URL. */
-async function readManifest(place: string): Promise<KubernetesObject[]> {
-    const text = /^https?:\/\//.test(place) ? await fetchText(place) : readFileSync(place, "utf8");
-    return parseAllDocuments(text)
-        .map((document) => document.toJS() as KubernetesObject | null)
-        .filter((object) => object !== null)
-        .flatMap((object) => (object.kind === "List" ? (object.items as KubernetesObject[]) : [object]));
-}
-
-async function fetchText(url: string): Promise<string> {
-    const response = await fetch(url);
-    if (!response.ok) {
-        throw new Error(`cluster.network.cni.manifest: ${url} answered ${response.status} ${response.statusText}`);
-    }
-    return response.text();
 }

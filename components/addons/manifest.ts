@@ -1,17 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { KubernetesObject } from "../../config/files/readManifest";
 
-/** A Kubernetes object of a manifest. */
-export interface KubernetesObject {
-    apiVersion: string;
-    kind: string;
-    metadata: {
-        name: string;
-        namespace?: string;
-        labels?: Record<string, string>;
-        annotations?: Record<string, string>;
-    };
-    [field: string]: unknown;
-}
+export type { KubernetesObject };
 
 /** Kinds that other objects of the same manifest need first. */
 const first = ["Namespace", "CustomResourceDefinition"];

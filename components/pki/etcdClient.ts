@@ -1,6 +1,6 @@
-import { readFileSync } from "node:fs";
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
+import { readText } from "../../config/files/readText";
 import { ConfigError } from "../../config/validation/configError";
 import { IssuedCertificate } from "./issuedCertificate";
 import type { CaPair } from "./pkiSource";
@@ -29,8 +29,8 @@ export function etcdClient(
     const { etcd } = plan;
     if (etcd.topology === "existing") {
         return {
-            ca: pulumi.output(readFileSync(etcd.caFile, "utf8")),
-            certificate: pulumi.output(readFileSync(etcd.certificateFile, "utf8")),
+            ca: pulumi.output(readText(etcd.caFile).text),
+            certificate: pulumi.output(readText(etcd.certificateFile).text),
             privateKey: pulumi.secret(key ?? ""),
         };
     }

@@ -1,9 +1,9 @@
 import { X509Certificate } from "node:crypto";
-import { readFileSync } from "node:fs";
 import { remote } from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
 import type { ClusterPlan } from "../../config/clusterPlan";
+import { readText } from "../../config/files/readText";
 import type { ExternalCaConfig } from "../../config/schema/cluster";
 import { validityHours } from "../../config/validation/certificateValidity";
 import { undeliver } from "../hostFiles/delivery";
@@ -93,7 +93,7 @@ export function externalPki(
     const renewalClock = new RenewalClock(`${name}-renewal`, plan, serviceAccount.privateKey, opts);
     const ca = (caName: CaName, file: string): CaPair => {
         // Without other text that the file may contain.
-        const caCertificate = new X509Certificate(readFileSync(file)).toString();
+        const caCertificate = new X509Certificate(readText(file).text).toString();
         const signer = new CertificateSigner({
             ca: caName,
             caCertificate,

@@ -5,7 +5,7 @@ import { FileError } from "./fileError";
 export interface FileText {
     /** Without a byte order mark. Line ends are as in the file. */
     text: string;
-    /** Name for messages: the path in quotes, or the URL. */
+    /** Name for messages: the path in quotes, the URL, or "the text" for text in the configuration. */
     source: string;
     hasUtf8Bom?: boolean;
     /**

@@ -12,3 +12,8 @@ export function orFileError<Result>(read: () => Result): Result | FileError {
         throw error;
     }
 }
+
+/** @param source name of the file, as in FileText */
+export function errorAt(source: string, line: number, cause: string): FileError {
+    return new FileError(`${source}, line ${line}: ${cause}`);
+}

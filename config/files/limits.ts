@@ -6,3 +6,9 @@ export const maxBytes = 16 * 2 ** 20;
 export function tooLarge(source: string): FileError {
     return new FileError(`${source} is larger than the limit of ${maxBytes / 2 ** 20} MiB; is it the right file?`);
 }
+
+/** Most levels of mappings and lists in YAML. Large CustomResourceDefinitions have about 30. */
+export const maxDepth = 100;
+
+/** Most text that the aliases of one YAML file may stand for. */
+export const maxAliasBytes = 32 * 2 ** 20;

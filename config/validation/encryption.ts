@@ -1,8 +1,8 @@
 import type { ClusterConfig, CompleteClusterConfig } from "../schema/cluster";
 import { minorOf } from "../schema/kubernetesVersions";
-import { textOf } from "../schema/textOrFile";
+import { readGiven } from "../schema/textOrFile";
 import type { Mistake } from "./configError";
-import { isFile } from "./files";
+import { kubeadmText, type Reach } from "./kubeadmTexts";
 
 const path = "cluster.encryption";
 const argument = "encryption-provider-config";
@@ -25,7 +25,7 @@ export function encryptionMistakes(config: CompleteClusterConfig): Mistake[] {
         const words = `needs Kubernetes 1.${oldestEncryptedMinor} or newer, whose API servers report the keys that they use`;
         mistakes.push({ path, words, comparedWith: ["cluster.kubernetesVersion"] });
     }
-    if (hasOwnEncryption(config)) {
+    if (hasOwnEncryption(config, "inline")) {
         mistakes.push({
             path,
             words: `conflicts with ${argument} under cluster.kubeadm; remove one of the two`,
@@ -36,16 +36,20 @@ export function encryptionMistakes(config: CompleteClusterConfig): Mistake[] {
 }
 
 /** Whether the user passes an EncryptionConfiguration of their own to the API servers, in an argument or a patch. */
-export function hasOwnEncryption({ kubeadm }: Pick<ClusterConfig, "kubeadm">): boolean {
-    return JSON.stringify(kubeadm ?? {}).includes(argument);
+export function hasOwnEncryption(config: Pick<ClusterConfig, "kubeadm">, reach: Reach = "with files"): boolean {
+    return kubeadmText(config, reach).includes(argument);
 }
 
-export function encryptionWarnings({ kubeadm }: CompleteClusterConfig): string[] {
-    return Object.entries(kubeadm.files)
-        .filter(([, given]) => typeof given === "string" || isFile(given.file))
-        .filter(([, given]) => /^kind: *EncryptionConfiguration/m.test(textOf(given)))
-        .map(
-            ([name]) =>
-                `cluster.kubeadm.files.${name} has encryption keys, which Pulumi's state contains in plain text. For a new cluster, use cluster.encryption instead.`,
-        );
+/** A conflict with an argument in a file is only a warning, because there are running clusters that have it. */
+export function encryptionWarnings(config: CompleteClusterConfig): string[] {
+    const conflict = `${path}: is on, but a file under cluster.kubeadm sets ${argument}, too. The API servers use only one of the two. Before you remove one, make sure that no data is encrypted with its keys`;
+    return [
+        ...(config.encryption && hasOwnEncryption(config) ? [conflict] : []),
+        ...Object.entries(config.kubeadm.files)
+            .filter(([, given]) => /^kind: *EncryptionConfiguration/m.test(readGiven(given).text))
+            .map(
+                ([name]) =>
+                    `cluster.kubeadm.files.${name} has encryption keys, which Pulumi's state contains in plain text. For a new cluster, use cluster.encryption instead.`,
+            ),
+    ];
 }

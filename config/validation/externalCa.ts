@@ -1,9 +1,9 @@
 import { X509Certificate } from "node:crypto";
-import { readFileSync } from "node:fs";
+import { FileError, orFileError } from "../files/fileError";
+import { readText } from "../files/readText";
 import type { CompleteClusterConfig, ExternalCaConfig } from "../schema/cluster";
 import { nodeAddress } from "../schema/nodeAddress";
 import type { Mistake } from "./configError";
-import { isFile } from "./files";
 import { placedNodes } from "./nodePaths";
 
 type CaFile = "caFile" | "frontProxyCaFile" | "etcdCaFile";
@@ -34,7 +34,12 @@ function caMistakes(external: ExternalCaConfig): Mistake[] {
             continue;
         }
         const path = `${root}.${setting}`;
-        const ca = caIn(file);
+        const read = orFileError(() => readText(file));
+        if (read instanceof FileError) {
+            mistakes.push({ path, words: read.message });
+            continue;
+        }
+        const ca = caIn(read.text);
         if (typeof ca === "string") {
             mistakes.push({ path, words: `"${file}" ${ca}` });
             continue;
@@ -51,11 +56,7 @@ function caMistakes(external: ExternalCaConfig): Mistake[] {
 }
 
 /** Returns the CA's certificate, or what is wrong with the file. */
-function caIn(file: string): X509Certificate | string {
-    if (!isFile(file)) {
-        return "does not exist (paths are relative to the project)";
-    }
-    const text = readFileSync(file, "utf8");
+function caIn(text: string): X509Certificate | string {
     if (/PRIVATE KEY/.test(text)) {
         return "contains a private key, which must stay with the CA; set a file with only the CA's certificate";
     }

@@ -1,26 +1,85 @@
 import { statSync } from "node:fs";
+import type { FileText } from "../files/decode";
+import { sayUrl } from "../files/download";
+import { FileError, orFileError } from "../files/fileError";
+import { readManifest } from "../files/readManifest";
+import { readText } from "../files/readText";
 import type { CompleteClusterConfig } from "../schema/cluster";
-import type { TextOrFile } from "../schema/textOrFile";
+import { readGiven, type TextOrFile } from "../schema/textOrFile";
 import type { Mistake } from "./configError";
+import { placedNodes } from "./nodePaths";
 import { sayPath } from "./settingPath";
 
-/** Finds configured files that do not exist. Files for SSH are checked when they are read. */
-export function fileMistakes({ network: { cni }, kubeadm: { files } }: CompleteClusterConfig): Mistake[] {
+/** Throws a FileError if the content is wrong. */
+type ContentCheck = (file: FileText) => unknown;
+
+/** Finds configured files that cannot be read, and a broken manifest. Files for SSH are checked when they are read. */
+export function fileMistakes({ network: { cni }, kubeadm: { files }, etcd }: CompleteClusterConfig): Mistake[] {
     const ofControlPlane = Object.entries(files).flatMap(
         ([name, given]) => absenceOf(given, sayPath("cluster.kubeadm.files", [name]), "./audit-policy.yaml") ?? [],
     );
     const ofNetwork = typeof cni === "string" ? [] : manifestMistakes("cluster.network.cni.manifest", cni.manifest);
-    return [...ofNetwork, ...ofControlPlane];
+    // etcdMistakes reports those that do not exist.
+    const ofEtcd =
+        etcd.topology === "existing"
+            ? (["caFile", "certificateFile"] as const)
+                  .filter((setting) => isFile(etcd[setting]))
+                  .flatMap((setting) => readMistakes(etcd[setting], `cluster.etcd.${setting}`))
+            : [];
+    return [...ofNetwork, ...ofControlPlane, ...ofEtcd];
 }
 
-/** Returns a mistake if the text is in a file that does not exist. */
+/** Returns a mistake if the text is in a file that cannot be read. */
 export function absenceOf(given: TextOrFile, path: string, example: string): Mistake | undefined {
-    return typeof given === "string" || isFile(given.file) ? undefined : missing(`${path}.file`, given.file, example);
+    return textMistakes(given, path, example)[0];
 }
 
 /** Checks whether a path, relative to the project, is a file. */
 export function isFile(path: string): boolean {
-    return statSync(path, { throwIfNoEntry: false })?.isFile() ?? false;
+    try {
+        return statSync(path).isFile();
+    } catch {
+        return false;
+    }
+}
+
+/** Warns about files that are not UTF-8. They do no harm if only a comment is affected. */
+export function fileWarnings(config: CompleteClusterConfig): string[] {
+    const sections: [string, Record<string, TextOrFile>][] = [
+        ["cluster.kubeadm.files", config.kubeadm.files],
+        ["cluster.kubeadm.patches", config.kubeadm.patches],
+        ...placedNodes(config).map(({ path, node }): [string, Record<string, TextOrFile>] => [
+            `${path}.kubeadm.patches`,
+            node.kubeadm.patches,
+        ]),
+    ];
+    const byMessage = new Map<string, string>();
+    for (const [root, texts] of sections) {
+        for (const [name, given] of Object.entries(texts)) {
+            const { garbled } = readGiven(given);
+            if (garbled && !byMessage.has(garbled)) {
+                byMessage.set(garbled, `${sayPath(root, [name])}: ${garbled}. Hosts get U+FFFD for such bytes`);
+            }
+        }
+    }
+    return [...byMessage.values()];
+}
+
+/** Returns a mistake if the text is in a file that cannot be read, or fails the check. */
+export function textMistakes(given: TextOrFile, path: string, example: string, check?: ContentCheck): Mistake[] {
+    return typeof given === "string"
+        ? contentMistakes(readGiven(given), path, check)
+        : readMistakes(given.file, `${path}.file`, example, check);
+}
+
+function readMistakes(file: string, path: string, example?: string, check?: ContentCheck): Mistake[] {
+    const text = orFileError(() => readText(file));
+    return text instanceof FileError ? [{ path, words: text.message, example }] : contentMistakes(text, path, check);
+}
+
+function contentMistakes(file: FileText, path: string, check?: ContentCheck): Mistake[] {
+    const result = orFileError(() => check?.(file));
+    return result instanceof FileError ? [{ path, words: result.message }] : [];
 }
 
 function manifestMistakes(path: string, place: string): Mistake[] {
@@ -31,14 +90,10 @@ function manifestMistakes(path: string, place: string): Mistake[] {
         return [
             {
                 path,
-                words: `"${place}" is neither a file nor an https:// URL; other URLs are refused, because the manifest gets full rights in the cluster`,
+                words: `${sayUrl(place)} is neither a file nor an https:// URL; other URLs are refused, because the manifest gets full rights in the cluster`,
                 example: "https://example.com/calico.yaml",
             },
         ];
     }
-    return isFile(place) ? [] : [missing(path, place, "./calico.yaml")];
-}
-
-function missing(path: string, file: string, example: string): Mistake {
-    return { path, words: `"${file}" does not exist (paths are relative to the project)`, example };
+    return readMistakes(place, path, "./calico.yaml", readManifest);
 }

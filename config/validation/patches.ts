@@ -1,10 +1,11 @@
-import { parseAllDocuments } from "yaml";
+import type { FileText } from "../files/decode";
+import { errorAt, FileError } from "../files/fileError";
+import { readYaml } from "../files/readYaml";
 import type { CompleteClusterConfig } from "../schema/cluster";
 import { type Patches, targetOf } from "../schema/kubeadmPatches";
 import { minorOf } from "../schema/kubernetesVersions";
-import { textOf } from "../schema/textOrFile";
 import type { Mistake } from "./configError";
-import { absenceOf } from "./files";
+import { textMistakes } from "./files";
 import { placedNodes } from "./nodePaths";
 import { sayPath } from "./settingPath";
 
@@ -36,34 +37,25 @@ export function patchWarnings(config: CompleteClusterConfig): string[] {
 }
 
 function contentMistakes(root: string, patches: Patches): Mistake[] {
-    return Object.entries(patches).flatMap(([name, patch]) => {
-        const path = sayPath(root, [name]);
-        const absence = absenceOf(patch, path, "./kube-apiserver.yaml");
-        if (absence) {
-            return [absence];
-        }
-        const fault = faultIn(name, textOf(patch));
-        return fault ? [{ path, words: fault }] : [];
-    });
+    return Object.entries(patches).flatMap(([name, patch]) =>
+        textMistakes(patch, sayPath(root, [name]), "./kube-apiserver.yaml", (file) => checkPatch(name, file)),
+    );
 }
 
-function faultIn(name: string, text: string): string | undefined {
-    const documents = parseAllDocuments(text);
-    const error = documents.flatMap(({ errors }) => errors)[0];
-    if (error) {
-        return `is not YAML: ${error.message.split("\n")[0].replace(/:$/, "")}`;
-    }
-    const patches = documents.map((document) => document.toJS() as unknown).filter((patch) => patch !== null);
+/** @throws FileError */
+function checkPatch(name: string, file: FileText): void {
+    const patches = readYaml(file, { of: "kubernetes" });
     if (patches.length === 0) {
-        return "is empty; it must contain a patch";
+        throw new FileError(`${file.source} is empty; it must contain a patch`);
     }
     const isList = name.includes("+json");
-    if (patches.every((patch) => typeof patch === "object" && Array.isArray(patch) === isList)) {
-        return undefined;
+    const wrong = patches.find(({ value }) => typeof value !== "object" || Array.isArray(value) !== isList);
+    if (wrong) {
+        const cause = isList
+            ? "is not a list of operations (op, path, value), as a +json patch must be"
+            : "is not a mapping (key: value), as a strategic or merge patch must be";
+        throw errorAt(file.source, wrong.lineOf(), cause);
     }
-    return isList
-        ? "is not a list of operations (op, path, value), as a +json patch must be"
-        : "is not a mapping (key: value), as a strategic or merge patch must be";
 }
 
 /** kubeadm ignores a patch for a target that it does not know. */

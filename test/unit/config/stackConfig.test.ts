@@ -79,7 +79,7 @@ describe("stack configuration", () => {
         } finally {
             rmSync(folder, { recursive: true });
         }
-        assert.match(mistakesOf(settings)[0], /^workersFile: ".*" cannot be read \(paths are relative.*ENOENT/);
+        assert.match(mistakesOf(settings)[0], /^workersFile: ".*" does not exist \(paths are relative/);
     });
 
     it("refuses a stack without a cluster", () => {
