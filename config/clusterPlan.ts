@@ -8,6 +8,7 @@ import type {
 } from "./schema/cluster";
 import type { EncryptionConfig } from "./schema/encryption";
 import { hostAndPortOf } from "./schema/formats";
+import { auditWarnings } from "./validation/audit";
 import { validityWarnings } from "./validation/certificateValidity";
 import { ConfigError } from "./validation/configError";
 import { masterWarnings } from "./validation/counts";
@@ -15,6 +16,7 @@ import { encryptionWarnings } from "./validation/encryption";
 import { balancedAddress, endpointWarnings } from "./validation/endpoint";
 import { etcdWarnings } from "./validation/etcd";
 import { externalCaWarnings } from "./validation/externalCa";
+import { fileWarnings } from "./validation/files";
 import { initWarnings } from "./validation/initHost";
 import { placedLoadBalancers } from "./validation/nodePaths";
 import { packageWarnings } from "./validation/packages";
@@ -109,6 +111,8 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string)
             ...validityWarnings(config),
             ...revokedWarnings(config),
             ...encryptionWarnings(config),
+            ...auditWarnings(config),
+            ...fileWarnings(config),
             ...profileWarnings(config),
         ],
     };

@@ -31,7 +31,10 @@ export function readStack(config = new pulumi.Config()): StackConfig {
     const masterCount = count === undefined ? undefined : Number(count);
     const checked = cluster && check(cluster, Number.isNaN(masterCount) ? undefined : masterCount);
     if (!checked || "mistakes" in checked || mistakes.length > 0) {
-        throw new ConfigError([...mistakes, ...(checked && "mistakes" in checked ? checked.mistakes : [])]);
+        throw new ConfigError([
+            ...mistakes,
+            ...(checked && "mistakes" in checked ? checked.mistakes.map(listed.located) : []),
+        ]);
     }
     const secrets = Object.fromEntries(
         ["etcdClientKey", "s3SecretAccessKey"].map((name) => [name, config.getSecret(name)]),

@@ -9,6 +9,7 @@ import { grantAccess } from "../addons/access";
 import { Addons } from "../addons/addons";
 import { publishCaBundle } from "../addons/caBundle";
 import { updateKubeadmAddons } from "../addons/kubeadmAddons";
+import { networkManifest } from "../addons/networkManifest";
 import { ExternalEtcd } from "../etcd/externalEtcd";
 import { requireSecretAccessKey, storeSnapshots } from "../etcd/snapshotStore";
 import { limitingAnonymousRequests } from "../hostFiles/anonymousRequests";
@@ -110,6 +111,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
     constructor(name: string, args: KubeadmClusterArgs, opts?: pulumi.ComponentResourceOptions) {
         keepSecretsOutOfDebugLog();
         const { plan, access, etcdClientKey, s3SecretAccessKey } = planArgs(name, args);
+        const manifest = networkManifest(plan, name);
         const runnerName = chooseRunner(plan);
         const resources: pulumi.Resource[] = [];
         const transformations = [...(opts?.transformations ?? []), followRename, collectInto(resources)];
@@ -262,6 +264,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
             `${name}-addons`,
             {
                 plan,
+                manifest,
                 kubeconfig: this.kubeconfig,
                 wholeCluster,
                 initialized,
