@@ -21,7 +21,7 @@ export function readText(file: string): FileText {
     const source = JSON.stringify(file);
     let bytes: Buffer;
     try {
-        bytes = firstBytes(file.startsWith("~/") ? join(homedir(), file.slice(2)) : file);
+        bytes = firstBytes(fullPath(file));
     } catch (error) {
         const { code = "", message } = error as NodeJS.ErrnoException;
         throw new FileError(`${source} ${causes[code] ?? `cannot be read: ${message}`}`);
@@ -30,6 +30,11 @@ export function readText(file: string): FileText {
         throw tooLarge(source);
     }
     return decode(bytes, source);
+}
+
+/** Replaces "~/" by the home folder. */
+export function fullPath(file: string): string {
+    return file.startsWith("~/") ? join(homedir(), file.slice(2)) : file;
 }
 
 /** Stops just beyond the limit. The size cannot be asked first, because a pipe has none. */
