@@ -23,6 +23,7 @@ import { packageWarnings } from "./validation/packages";
 import { patchWarnings } from "./validation/patches";
 import { preflightWarnings } from "./validation/preflightErrors";
 import { revokedWarnings } from "./validation/revoked";
+import type { SshRoutes } from "./validation/sshConfig";
 import { check } from "./validation/validate";
 
 /** Configuration with all defaults and only the hosts in use. The components are built from it. */
@@ -47,6 +48,8 @@ export interface ClusterPlan extends Omit<CompleteClusterConfig, "containerd" | 
     etcdHosts: EtcdHostConfig[];
     /** Hosts that are marked lost or revoked; the other lists do not contain them. */
     lost: LostHostPlan[];
+    /** What `ssh.configFile` says about each host, if it is set. */
+    sshRoutes?: SshRoutes;
     /** Messages for the user about settings that are valid but may be unintended. */
     warnings: string[];
 }
@@ -74,7 +77,7 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string)
     if ("mistakes" in checked) {
         throw new ConfigError(checked.mistakes, name);
     }
-    const { config } = checked;
+    const { config, sshRoutes } = checked;
     const inUse = config.masters.slice(0, count);
     const { revoked } = config.pki;
     const masters = inUse.filter(({ lost }) => !lost);
@@ -83,6 +86,7 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string)
     const loadBalancers = placedLoadBalancers({ ...config, masters: inUse }).map(({ balancer }) => balancer);
     return {
         ...config,
+        ...(sshRoutes && { sshRoutes }),
         encryption: config.encryption || undefined,
         loadBalancers: loadBalancers.filter(({ lost }) => !lost),
         lostLoadBalancers: loadBalancers.filter(({ lost }) => lost),

@@ -20,7 +20,7 @@ const bastion = z.strictObject({
 
 const sshFiles = {
     privateKeyFile: privateKeyFile.describe(
-        "File with the private key, relative to the project, or to your home folder (`~/…`). If neither this nor the secret `sshPrivateKey` is set, the SSH agent is used.",
+        "File with the private key, relative to the project, or to your home folder (`~/…`). If neither this nor the secret `sshPrivateKey` is set, the SSH agent is used. A public key chooses one key of the agent.",
     ),
     knownHosts: filePath
         .optional()
@@ -33,6 +33,12 @@ export const ssh = z.strictObject({
         .describe("Login user. Users other than root need sudo, without a password or with the secret `sudoPassword`."),
     port: portNumber.default(22).describe("Port of sshd."),
     ...sshFiles,
+    configFile: filePath
+        .optional()
+        .meta({ examples: ["~/.ssh/config"] })
+        .describe(
+            "OpenSSH's configuration. Each `host` may then be an alias, and the file has the defaults for user, port, key, known_hosts and bastion. Default: no such file is read.",
+        ),
     bastion: bastion
         .optional()
         .describe("Host through which SSH connects to the other hosts; nothing is installed on it."),

@@ -1,5 +1,8 @@
 import type { ClusterPlan } from "../clusterPlan";
 import type { BastionConfig, EtcdHostConfig, LoadBalancerConfig, NodeConfig } from "../schema/cluster";
+import type { SshRoute } from "../validation/sshRoute";
+
+export const configFilePath = "cluster.ssh.configFile";
 
 /** File whose path is in the configuration. */
 export interface NamedFile {
@@ -20,6 +23,8 @@ export interface SshEndpoint {
     privateKeyFile?: NamedFile;
     /** Bastion through which the connection goes. */
     bastion?: SshEndpoint;
+    /** What `ssh.configFile` says about the host. */
+    route?: SshRoute;
 }
 
 /** Returns the SSH endpoints of all hosts in a plan, by host name. A load balancer on a master has the master's settings. */
@@ -39,7 +44,30 @@ export function sshEndpoints(plan: ClusterPlan): Map<string, SshEndpoint> {
             host,
         ]),
     ];
-    return new Map(placed.map(([path, host]) => [host.name, endpointOf(path, host, plan.ssh)]));
+    return new Map(
+        placed.map(([path, host]) => {
+            const endpoint = endpointOf(path, host, plan.ssh);
+            const route = plan.sshRoutes?.[("master" in host && host.master) || host.name];
+            return [host.name, route ? along(route, endpoint) : endpoint];
+        }),
+    );
+}
+
+/** Adds what `ssh.configFile` says. The route already has the user, port and bastion that the stack sets itself. */
+function along(route: SshRoute, given: Omit<SshEndpoint, "host" | "port" | "user">): SshEndpoint {
+    const { host, port, user, jump } = route;
+    const ofFile = route.knownHosts === undefined ? undefined : { file: route.knownHosts, path: configFilePath };
+    const bastion =
+        jump &&
+        along(
+            jump,
+            given.bastion ?? {
+                path: `${configFilePath} (ProxyJump ${jump.host}:${jump.port})`,
+                knownHosts: given.knownHosts,
+                privateKeyFile: jump.identityFiles.length > 0 ? undefined : given.privateKeyFile,
+            },
+        );
+    return { ...given, host, port, user, route, knownHosts: given.knownHosts ?? ofFile, bastion };
 }
 
 type HostConfig = Pick<NodeConfig, "host" | "hostKey" | "ssh">;

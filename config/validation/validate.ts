@@ -27,23 +27,32 @@ import { revokedMistakes } from "./revoked";
 import { schemaMistakes } from "./schemaIssues";
 import { servingMistakes } from "./servingCertificates";
 import { pathsAtOrAbove, sayPath } from "./settingPath";
+import { type SshRoutes, withSshConfig } from "./sshConfig";
 import { taintMistakes } from "./taints";
 
 const root = "cluster";
 
 /** Configuration with all defaults and, as `given`, without them; or all its mistakes. */
-export type Checked = { config: CompleteClusterConfig; given: ClusterConfig } | { mistakes: Mistake[] };
+export type Checked =
+    | { config: CompleteClusterConfig; given: ClusterConfig; sshRoutes?: SshRoutes }
+    | { mistakes: Mistake[] };
 
 /** Checks each setting with the schema, then compares settings with each other. */
 export function check(written: unknown, count: number | undefined): Checked {
-    const { input, parsed } = parse(written);
+    const resolved = withSshConfig(written);
+    if ("mistakes" in resolved) {
+        return resolved;
+    }
+    const { sshRoutes } = resolved;
+    const { input, parsed } = parse(resolved.input);
     const ofCount = countMistakes(count);
     const possible = ofCount.length > 0 ? undefined : count;
     if (parsed.success) {
         const config = withProfile(parsed.data);
         const mistakes = [...ofCount, ...comparisons(config, possible)];
-        const given = { ...(input as ClusterConfig), kubernetesVersion: config.kubernetesVersion };
-        return mistakes.length > 0 ? { mistakes } : { config, given };
+        const withAliases = sshRoutes ? withoutQuotes(written, jsonSchema()) : input;
+        const given = { ...(withAliases as ClusterConfig), kubernetesVersion: config.kubernetesVersion };
+        return mistakes.length > 0 ? { mistakes } : { config, given, ...(sshRoutes && { sshRoutes }) };
     }
     const told = schemaMistakes(parsed.error.issues, root, input, jsonSchema());
     const unsure = new Set(told.map(({ path, meant }) => meant ?? path));
