@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { stringify } from "yaml";
@@ -20,25 +21,31 @@ export class LoopbackStack {
 
     constructor(private readonly hosts: StandInHosts) {}
 
-    /** Sets the number of the cluster's workers. */
-    setWorkers(count: number): void {
+    /** Sets the number of the cluster's workers. known_hosts has a line for each host. */
+    setWorkers(count: number, names: "plain" | "hashed" = "plain"): void {
         const { port, hostKey } = this.hosts;
         const knownHosts = join(this.stack.folder, "known_hosts");
-        writeFileSync(knownHosts, `[127.*]:${port} ${hostKey}\n`);
         const master = (name: string, index: number) => ({ name, host: `127.0.0.${index + 11}` });
         const worker = (_: unknown, index: number) => ({ name: `w${index + 1}`, host: workerAddress(index + 1) });
+        const workers = Array.from({ length: count }, worker);
+        const loadBalancer = { host: "127.0.0.10" };
+        const all = [loadBalancer, ...masters.map(master), ...workers];
+        writeFileSync(knownHosts, all.map(({ host }) => `[${host}]:${port} ${hostKey}\n`).join(""));
+        if (names === "hashed") {
+            execFileSync("ssh-keygen", ["-q", "-H", "-f", knownHosts], { stdio: "ignore" });
+        }
         this.stack.configure({
             cluster: {
                 kubernetesVersion: "1.37.2",
                 ssh: { port, privateKeyFile: this.hosts.privateKeyFile(), knownHosts },
-                loadBalancer: { host: "127.0.0.10" },
+                loadBalancer,
                 masters: masters.map(master),
                 // A /24 for each of thousands of nodes. No add-ons, because there is no API server.
                 network: { cni: "none", podSubnet: "172.16.0.0/12" },
             },
         });
         const workersFile = join(this.stack.folder, "workers.yaml");
-        writeFileSync(workersFile, stringify(Array.from({ length: count }, worker)));
+        writeFileSync(workersFile, stringify(workers));
         this.stack.pulumi(["config", "set", "workersFile", workersFile]);
     }
 

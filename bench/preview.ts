@@ -64,11 +64,11 @@ function measureSize(hosts: StandInHosts, workers: number, counts: Counts, round
 }
 
 async function make(own: LoopbackStack, workers: number): Promise<void> {
-    own.setWorkers(Math.min(workers, made));
+    own.setWorkers(Math.min(workers, made), "hashed");
     await measured(own.stack, up, writeStateOnce);
     if (workers > made) {
         own.copyWorker(made, workers);
-        own.setWorkers(workers);
+        own.setWorkers(workers, "hashed");
         // The load balancer's host gets a list of the nodes.
         await measured(own.stack, up, writeStateOnce);
     }
@@ -88,6 +88,7 @@ function section(all: Measured[]): Section {
             "Three masters, a load balancer and the given number of workers. The bare program registers the same " +
                 "number of resources, which do nothing. Fresh: nothing exists yet. Unchanged: everything exists and " +
                 "stays. Goal: 1.3 ×, linear growth, and at most 4 resources and 14 KB of state for each worker.",
+            "known_hosts has a line for each host: plain in the fresh preview, hashed in the unchanged one.",
             `Each worker has ${last.resources} resources and ${bytes(last.state)} of state.`,
         ],
         tables: [
