@@ -6,7 +6,7 @@ import { filesForPreview } from "../components/hostFiles/filesForPreview";
 import { shortDigest } from "../components/hostFiles/shortDigest";
 import { NotReached } from "../components/ssh/hostRunner";
 import type { HostStepArgs } from "../components/ssh/hostStep";
-import type { Connection } from "../components/ssh/sshClient";
+import { CommandFailed, type Connection } from "../components/ssh/sshClient";
 import type { Operations } from "./operations";
 import { runOnHost } from "./runOnHost";
 import { asSecretAs, revealed } from "./secrets";
@@ -80,9 +80,8 @@ export const hostStep: Operations = {
     /** After a refresh, a resource can still have the state of a `remote.Command`. */
     async delete(_id: string, urn: string, state: State & Inputs) {
         await runOnHost(urn, state.connection, state.delete, state.lastStdin ?? state.stdin).catch((error) => {
-            throw error instanceof NotReached && leavesCluster(state)
-                ? new Error(`${error.message}\n${adviceOnLost}`)
-                : error;
+            const advice = adviceOnDelete(error, state);
+            throw advice ? new Error(`${error.message}\n${advice}`) : error;
         });
     },
 
@@ -93,6 +92,17 @@ export const hostStep: Operations = {
 
 const adviceOnLost =
     "If the host will not come back, put its entry back with 'lost: true', run 'pulumi up', then delete the entry.";
+
+const adviceOnLogin =
+    "A deletion logs in as the last 'pulumi up' did. If the key, the user, the bastion or the password for sudo has changed since, run 'pulumi up' with the new one and with this host in the configuration. Then try again.";
+
+function adviceOnDelete(error: Error, state: State): string | undefined {
+    if (error instanceof NotReached && !error.isRefused) {
+        return leavesCluster(state) ? adviceOnLost : undefined;
+    }
+    const isOfSudo = error.cause instanceof CommandFailed && /^sudo(-rs)?: /.test(error.cause.message);
+    return error instanceof NotReached || isOfSudo ? adviceOnLogin : undefined;
+}
 
 function leavesCluster({ delete: last }: State): boolean {
     return /step (release \S+ )?leave(-etcd)?(?!-)/.test(`${revealed(last)}`);

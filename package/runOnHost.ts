@@ -36,9 +36,11 @@ export async function runOnHost(
     const resource = new DependencyResource(urn);
     const to = revealed(connection) as Connection;
     let said = Promise.resolve();
+    let hasMessages = false;
     const listener = {
         hear(line: string) {
             said = info(line, resource);
+            hasMessages ||= line.trim() !== "";
         },
         retries(words: string) {
             unreached.add(urn);
@@ -51,7 +53,8 @@ export async function runOnHost(
     } catch (error) {
         await said;
         if (error instanceof CommandFailed) {
-            throw new Error(`${to.host}: the step has failed; its messages are above`);
+            const words = hasMessages ? "; its messages are above" : ` with ${error.message}`;
+            throw new Error(`${to.host}: the step has failed${words}`, { cause: error });
         }
         throw error;
     } finally {

@@ -1,5 +1,5 @@
 import { commandLine } from "../toolchain/commandLine";
-import { type ClusterInState, clustersInState, type HostInState } from "./clusterInState";
+import type { ClusterInState, HostInState } from "./clusterInState";
 import { type Outcome, runStep } from "./hostSteps";
 import { controlPlaneOf } from "./restorePlan";
 import { type CommandOptions, StackState } from "./stackState";
@@ -19,7 +19,7 @@ const askedWorkers = 5;
 export async function forgetLostCluster({ agreed, say, ...place }: CommandOptions): Promise<number> {
     const state = await StackState.openToChange({ say, ...place });
     const exported = state.export("--show-secrets");
-    const cluster = supported(clustersInState(exported), exported);
+    const cluster = supported(await state.clusters(say, exported), exported);
     const { masters, loadBalancers, workers } = cluster;
     const run = (hosts: HostInState[], step: string) => runStep({ hosts, step, say });
 

@@ -16,6 +16,8 @@ export interface HostInState {
     elevation: Elevation;
     /** Id of its cluster, if the state has one. A host with a different id refuses steps. */
     clusterId?: string;
+    /** The login of the configuration, if that has changed since. */
+    configured?: Pick<HostInState, "connection" | "elevation">;
 }
 
 /** A cluster as recorded in a stack's state. */

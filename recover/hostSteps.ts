@@ -1,7 +1,8 @@
 import { type DeliveredFile, stepInput } from "../components/hostFiles/delivery";
 import { resolved } from "../components/pulumi/resolved";
-import { HostRunner } from "../components/ssh/hostRunner";
+import { HostRunner, NotReached } from "../components/ssh/hostRunner";
 import { allScripts, hostScripts, unpackAndRun } from "../components/ssh/hostScripts";
+import { loginSeconds } from "../components/ssh/loginFailure";
 import type { Connection } from "../components/ssh/sshClient";
 import { asRoot, stdinFor } from "../components/ssh/sudo";
 import type { HostInState } from "./clusterInState";
@@ -37,20 +38,35 @@ export interface HostCommand extends HostInState {
 }
 
 /**
- * Runs commands on several hosts at the same time. Tries each connection four times.
+ * Runs commands on several hosts at the same time. Tries each host four times: first with the login of the
+ * configuration, then with that of the state, because a new key may not be on the host yet.
  * @returns by host name
  */
 export async function runCommands(
     commands: HostCommand[],
     say: (words: string) => void,
 ): Promise<Map<string, TimedOutcome>> {
-    const runner = new HostRunner({ connect: 5, login: 30 });
-    const run = async ({ name, command, elevation, ...host }: HostCommand): Promise<[string, TimedOutcome]> => {
-        const connection = { ...((await resolved(host.connection)) as Connection), dialErrorLimit: 3 };
-        const stdin = await resolved(stdinFor(host.stdin, elevation));
+    const runner = new HostRunner({ connect: 5, login: loginSeconds });
+    const run = async ({
+        name,
+        command,
+        stdin,
+        configured,
+        ...saved
+    }: HostCommand): Promise<[string, TimedOutcome]> => {
+        const runWith = async ({ connection, elevation }: Pick<HostInState, "connection" | "elevation">) => {
+            const to = { ...((await resolved(connection)) as Connection), dialErrorLimit: configured ? 1 : 3 };
+            const input = await resolved(stdinFor(stdin, elevation));
+            return runner.run(to, asRoot(command, elevation), input, { hear: say, retries: say });
+        };
         try {
-            const words = { hear: say, retries: say };
-            const stdout = await runner.run(connection, asRoot(command, elevation), stdin, words);
+            const stdout = await runWith(configured ?? saved).catch((error) => {
+                if (!configured || !(error instanceof NotReached)) {
+                    throw error;
+                }
+                say(`${error.message}. Tries the login of the last 'pulumi up'.`);
+                return runWith(saved);
+            });
             return [name, { stdout, ended: Date.now() }];
         } catch (error) {
             return [name, { failed: (error as Error).message }];

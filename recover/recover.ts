@@ -1,4 +1,4 @@
-import { clustersInState, findHost } from "./clusterInState";
+import { findHost } from "./clusterInState";
 import { complete, runStep, type StepRun } from "./hostSteps";
 import { judge } from "./judgement";
 import { nextSteps, recoveryInWords } from "./recoveryInWords";
@@ -19,7 +19,7 @@ export interface RecoverOptions extends CommandOptions {
  */
 export async function recover({ from, agreed, say, ...place }: RecoverOptions): Promise<number> {
     const state = await StackState.openToChange({ say, ...place });
-    const { cluster, host: master } = findHost(clustersInState(state.export("--show-secrets")), from, "masters");
+    const { cluster, host: master } = findHost(await state.clusters(say), from, "masters");
     const hosts = [...cluster.masters, ...cluster.loadBalancers];
     const run = (words: Omit<StepRun, "say">) => runStep({ say, ...words });
 

@@ -1,7 +1,7 @@
 import { shellSettings } from "../components/hostFiles/hostSettings";
 import { snapshotKeyFile } from "../snapshot/snapshotKeyFile";
 import { listSnapshots } from "../snapshot/snapshots";
-import { type ClusterInState, clustersInState, findHost, type HostInState } from "./clusterInState";
+import { type ClusterInState, findHost, type HostInState } from "./clusterInState";
 import { complete, runStep } from "./hostSteps";
 import { controlPlaneOf, planRestore, type RestorePlan, restoreInWords } from "./restorePlan";
 import { type CommandOptions, StackState } from "./stackState";
@@ -22,7 +22,7 @@ export interface RestoreOptions extends CommandOptions {
  */
 export async function restore({ snapshot, from, agreed, say, ...place }: RestoreOptions): Promise<number> {
     const state = await StackState.openToChange({ say, ...place });
-    const { cluster, host } = placeOf(clustersInState(state.export("--show-secrets")), from);
+    const { cluster, host } = placeOf(await state.clusters(say), from);
     const hosts = controlPlaneOf(cluster);
     say(`Looks for the snapshot ${snapshot} on ${hosts.map(({ name }) => name).join(", ")} …`);
     const plan = planRestore(cluster, await listSnapshots(hosts, say), snapshot, host?.name);

@@ -1,6 +1,8 @@
 import { clearInterruptedRun } from "../toolchain/interruptedRun";
 import { pulumiSync } from "../toolchain/pulumiCommand";
 import { useStack } from "../toolchain/useStack";
+import { type ClusterInState, clustersInState } from "./clusterInState";
+import { addConfiguredLogins } from "./configuredLogins";
 
 /** Options of all commands that change a cluster together with its state. */
 export interface CommandOptions {
@@ -30,15 +32,32 @@ export class StackState {
     }
 
     export(...options: string[]): string {
-        return this.pulumi(["export", ...options]);
+        return this.pulumi(["stack", "export", ...options]);
+    }
+
+    /** The clusters in the state. A configuration with mistakes does not stand in the way of a recovery. */
+    async clusters(say: (words: string) => void, exported = this.export("--show-secrets")): Promise<ClusterInState[]> {
+        const clusters = clustersInState(exported);
+        try {
+            const config: Record<string, { value: string }> = JSON.parse(
+                this.pulumi(["config", "--json", "--show-secrets"]),
+            );
+            const settings = Object.entries(config).map(([key, { value }]) => [key, value]);
+            await addConfiguredLogins(clusters, Object.fromEntries(settings));
+        } catch (error) {
+            say(
+                `Logs in as the last 'pulumi up' did, because the configuration cannot be used: ${(error as Error).message}`,
+            );
+        }
+        return clusters;
     }
 
     change(edited: (state: string) => string): void {
-        this.pulumi(["import"], edited(this.export()));
+        this.pulumi(["stack", "import"], edited(this.export()));
     }
 
     private pulumi(args: string[], input?: string): string {
-        const words = ["stack", ...args, ...this.options, "--non-interactive"];
+        const words = [...args, ...this.options, "--non-interactive"];
         const { status, stdout, stderr } = pulumiSync(words, process.env, { folder: process.cwd(), input });
         if (status !== 0) {
             throw new Error(

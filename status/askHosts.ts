@@ -4,6 +4,7 @@ import type { HostStateInputs } from "../components/nodes/hostStates";
 import { resolved } from "../components/pulumi/resolved";
 import { HostRunner } from "../components/ssh/hostRunner";
 import { allScripts, lookWith } from "../components/ssh/hostScripts";
+import { loginSeconds } from "../components/ssh/loginFailure";
 import type { Connection } from "../components/ssh/sshClient";
 import { asRoot, type Elevation, stdinFor } from "../components/ssh/sudo";
 import { type HostAnswer, parseAnswer } from "./hostAnswer";
@@ -25,8 +26,8 @@ type LookedAt = Pick<HostStateInputs, "name" | "settings" | "connection" | "elev
 
 /** Number of hosts that are asked at the same time. */
 const lanes = 50;
-/** A host that is up answers much sooner, also through a bastion. */
-export const patience = { connect: 5, login: 5, command: 15 };
+/** A host that is up answers much sooner, also through a bastion. PAM's session and sudo can be as slow as a login. */
+export const patience = { connect: 5, login: loginSeconds, command: loginSeconds + 15 };
 
 /** Asks for the state of a host. */
 export const state: Question<HostAnswer> = {

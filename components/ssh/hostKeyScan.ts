@@ -1,6 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { fingerprint, type HostKey } from "../../config/schema/hostKey";
 import { findHostKey } from "../../config/ssh/knownHosts";
+import { KnownHostsFile } from "../../config/ssh/knownHostsFile";
 
 /** Address at which this machine reaches an SSH server. */
 export interface SshServer {
@@ -16,7 +17,7 @@ const patienceSeconds = 3;
  */
 export function scanHostKeys(servers: SshServer[]): (HostKey | undefined)[] {
     const ports = [...new Set(servers.map(({ port }) => port))];
-    const shown = ports.map((port) => scan(port, servers));
+    const shown = ports.map((port) => new KnownHostsFile(scan(port, servers), servers));
     return servers.map(({ host, port }) => {
         const found = findHostKey(shown[ports.indexOf(port)], host, port);
         return "key" in found ? found.key : undefined;

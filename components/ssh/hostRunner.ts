@@ -1,5 +1,6 @@
 import { setMaxListeners } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
+import { adviceOn, loginSeconds, RefusedLogin } from "./loginFailure";
 import { UnusableKey } from "./loginKey";
 import { needsOpenSsh, startWithOpenSsh } from "./openSsh";
 import {
@@ -23,7 +24,12 @@ const pauses = { first: 100, longest: 5_000 };
 const refusedLogins = 4;
 
 /** The host was not reached, so the command did not begin. */
-export class NotReached extends Error {}
+export class NotReached extends Error {
+    /** Whether the host or its bastion runs, but has refused the last login. */
+    get isRefused(): boolean {
+        return this.cause instanceof RefusedLogin;
+    }
+}
 
 /** What is known of a command before its login, too. */
 export interface RunListener extends Listener {
@@ -38,7 +44,7 @@ export class HostRunner {
     private readonly ssh: SshClient;
     private readonly cancelling = new AbortController();
 
-    constructor(private readonly patience: Patience = { connect: 10, login: 30 }) {
+    constructor(private readonly patience: Patience = { connect: 10, login: loginSeconds }) {
         this.ssh = new SshClient(patience);
         setMaxListeners(0, this.cancelling.signal); // many hosts can boot at the same time
     }
@@ -48,9 +54,7 @@ export class HostRunner {
      * @throws CommandFailed, NotReached, or a different Error that says why the connection broke
      */
     async run(to: Connection, command: string, stdin: string, listener: RunListener = {}): Promise<string> {
-        const start = (await needsOpenSsh(to))
-            ? () => startWithOpenSsh(to, command, stdin, listener, this.cancelling.signal)
-            : () => this.start(to, command, stdin, listener);
+        const start = () => this.start(to, command, stdin, listener);
         const { ended, disconnect } = await this.untilStarted(to, start, listener);
         listener.reached?.();
         const { command: limit } = this.patience;
@@ -75,7 +79,10 @@ export class HostRunner {
     }
 
     private async start(to: Connection, command: string, stdin: string, listener: Listener): Promise<Started> {
-        const client = await this.ssh.connect(to);
+        const client = needsOpenSsh(to) ? undefined : await this.ssh.connect(to).catch(unlessOfAlgorithms);
+        if (!client) {
+            return startWithOpenSsh(to, command, stdin, listener, this.cancelling.signal, this.patience);
+        }
         this.cancelling.signal.throwIfAborted();
         return { ended: execute(client, command, stdin, listener), disconnect: () => client.destroy() };
     }
@@ -91,11 +98,13 @@ export class HostRunner {
                 return await this.unlessCancelled(start());
             } catch (error) {
                 const reason = reasonOf(error);
-                const isRefused = isRefusedLogin(error);
+                const isRefused = error instanceof RefusedLogin;
                 refused += isRefused ? 1 : 0;
                 if (error instanceof UnusableKey || signal.aborted || failures > limit || refused === refusedLogins) {
                     const attempts = failures > 1 ? ` in ${failures} attempts` : "";
-                    throw new NotReached(`${host} was not reached${attempts}: ${reason}`);
+                    throw new NotReached(`${host} was not reached${attempts}: ${reason}${adviceOn(reason)}`, {
+                        cause: error,
+                    });
                 }
                 listener.retries?.(`${host} is not reached yet (attempt ${failures} of ${limit + 1}): ${reason}`);
                 // As long as for connections that fail, but with fewer attempts.
@@ -116,9 +125,11 @@ export class HostRunner {
     }
 }
 
-/** The words are those of the SSH library and of OpenSSH's client. */
-function isRefusedLogin(error: unknown): boolean {
-    return /All configured authentication methods failed|Permission denied/.test(reasonOf(error));
+/** OpenSSH's client has algorithms that the SSH library lacks, such as post-quantum key exchange. The words are ssh2's. */
+function unlessOfAlgorithms(error: Error): undefined {
+    if (!/Handshake failed: no matching (?!host key)/.test(error.message)) {
+        throw error;
+    }
 }
 
 /** An error with several addresses of a host has only a code. */

@@ -1,16 +1,45 @@
 import { createPrivateKey, type KeyObject } from "node:crypto";
 import { type ParsedKey, utils } from "ssh2";
+import { privateKeyForm, tidyKey } from "../../config/ssh/privateKey";
 
 /** The private key or its passphrase cannot be used. */
 export class UnusableKey extends Error {}
 
 /** Parses a private key for the login. Returns an error that says why it cannot be used. */
 export function parseLoginKey(text: string, passphrase: string | undefined): ParsedKey | UnusableKey {
-    const parsed = utils.parseKey(readable(text), passphrase);
-    if (parsed instanceof Error) {
-        return new UnusableKey(`the login key cannot be read (${parsed.message}); 'ssh-keygen -p' converts it`);
+    const form = privateKeyForm(text);
+    const parsed =
+        form === "damaged" ? new Error("it is damaged") : utils.parseKey(readable(tidyKey(text)), passphrase);
+    if (!(parsed instanceof Error)) {
+        return form === "public" ? new UnusableKey("the login key is only a public key") : [parsed].flat()[0];
     }
-    return [parsed].flat()[0];
+    const advice = {
+        encrypted: "the secret sshPrivateKeyPassword must be its passphrase",
+        damaged: "copy it again",
+        "other-cipher": "'ssh-keygen -p -Z aes256-ctr' converts it",
+    }[form as string];
+    return new UnusableKey(
+        `the login key cannot be read (${parsed.message}); ${advice ?? "'ssh-keygen -p' converts it"}`,
+    );
+}
+
+/** Parsed once, also if that fails: a passphrase makes it slow on purpose. */
+const parsedKeys = new Map<string, ParsedKey | UnusableKey>();
+
+/** @throws UnusableKey */
+export function loginKeyOf(text: string, passphrase: string | undefined): ParsedKey {
+    const id = JSON.stringify([text, passphrase]);
+    const key = parsedKeys.get(id) ?? parseLoginKey(text, passphrase);
+    parsedKeys.set(id, key);
+    if (key instanceof UnusableKey) {
+        throw key;
+    }
+    return key;
+}
+
+/** The key without its passphrase, in a format that OpenSSH reads. */
+export function unlockedKey(key: ParsedKey): string {
+    return readable(`${key.getPrivatePEM().trim()}\n`);
 }
 
 /** Converts PKCS #8, which ssh2 does not read. */

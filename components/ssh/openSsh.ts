@@ -1,95 +1,131 @@
-import { execFile, spawn } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { spawn } from "node:child_process";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { CommandFailed, type Connection, Lines, type Listener, type Started } from "./sshClient";
+import { isAuthorities } from "../../config/ssh/knownHosts";
+import { agentOf, type Connection, hopsOf } from "./connection";
+import { lastWords, RefusedLogin, silentFailure, withGreeting } from "./loginFailure";
+import { loginKeyOf, unlockedKey } from "./loginKey";
+import { begun, certificatesInAgent, OpenSshFiles } from "./openSshFiles";
+import { isCertificate, keysOfAgent, startAgent } from "./sshAgent";
+import { CommandFailed, Lines, type Listener, type Patience, type Started, within } from "./sshClient";
 
-/** The first line on stderr, when the login has succeeded. */
-const begun = "kubeadm-ha: connected";
-
-let special: Promise<boolean> | undefined;
-
-/**
- * Whether only OpenSSH's client can log in: with a certificate or a hardware key of the SSH agent. The SSH library has
- * neither.
- */
-export function needsOpenSsh({ privateKey, proxy }: Connection): Promise<boolean> {
-    special ??= new Promise((resolve) =>
-        execFile("ssh-add", ["-L"], (_, keys = "") => resolve(/^(\S+-cert-v01|sk-\S+)@openssh\.com /m.test(keys))),
-    );
-    return privateKey || proxy?.privateKey ? Promise.resolve(false) : special;
+/** Whether only OpenSSH's client can log in. The SSH library has neither certificates nor hardware keys. */
+export function needsOpenSsh(to: Connection): boolean {
+    return hopsOf(to).some((hop) => {
+        if (hop.openSsh || isAuthorities(hop.hostKey ?? "")) {
+            return true;
+        }
+        return hop.privateKey
+            ? certificatesInAgent(hop).length > 0
+            : keysOfAgent(agentOf(hop)).some((key) => isCertificate(key) || key.type.startsWith("sk-"));
+    });
 }
 
 /**
  * Logs in with the program `ssh`, and starts a command.
  * @param cancelled ends a login, but no command
- * @throws Error with the reason why there was no login
+ * @throws RefusedLogin, or a different Error with the reason why there was no login
  */
-export function startWithOpenSsh(
+export async function startWithOpenSsh(
     to: Connection,
     command: string,
     stdin: string,
     listener: Listener,
     cancelled: AbortSignal,
+    patience: Patience,
 ): Promise<Started> {
+    const hops = hopsOf(to);
     const folder = mkdtempSync(join(tmpdir(), "kubeadm-ha-ssh-"));
-    const settings = join(folder, "config");
-    writeFileSync(settings, configuration(to, join(folder, "known_hosts")));
-    writeFileSync(join(folder, "known_hosts"), knownHosts(to));
-    const ssh = spawn("ssh", ["-F", settings, "-T", "host", `echo '${begun}' >&2; ${command}`]);
+    const files = new OpenSshFiles(folder, hops);
+    const remove = () => rmSync(folder, { recursive: true, force: true });
+    const agents: (() => void)[] = [];
+    try {
+        files.write(patience);
+        for (const [index, { privateKey = "", privateKeyPassword }] of hops.entries()) {
+            const socket = files.ownAgentOf(index);
+            if (socket) {
+                agents.push(await startAgent(socket, unlockedKey(loginKeyOf(privateKey, privateKeyPassword))));
+            }
+        }
+        cancelled.throwIfAborted();
+        const { loggedIn, ended, disconnect, greeting } = run(files, command, stdin, listener);
+        cancelled.addEventListener("abort", disconnect);
+        try {
+            await within(patience.login * hops.length, "the login did not finish", loggedIn);
+        } catch (error) {
+            disconnect();
+            throw failureOf(hops, files, (error as Error).message, greeting());
+        } finally {
+            cancelled.removeEventListener("abort", disconnect);
+        }
+        return { ended: ended.finally(remove), disconnect };
+    } catch (error) {
+        remove();
+        throw error;
+    } finally {
+        for (const end of agents) {
+            end();
+        }
+    }
+}
+
+function run(files: OpenSshFiles, command: string, stdin: string, listener: Listener) {
+    // ssh runs LocalCommand and ProxyCommand with the user's shell.
+    const ssh = spawn("ssh", [...files.argumentsOf(0), command], { env: { ...process.env, SHELL: "/bin/sh" } });
     ssh.stdin.on("error", () => {}); // the command may end before it has read everything
     ssh.stdin.end(stdin);
-    return new Promise((resolve, reject) => {
-        let stdout = "";
-        let last = "no answer";
-        let isBegun = false;
-        const end = () => isBegun || ssh.kill();
-        cancelled.addEventListener("abort", end);
-        const ended = new Promise<string>((succeed, fail) => {
-            ssh.stdout.setEncoding("utf8").on("data", (text: string) => (stdout += text));
-            const lines = new Lines((line) => {
-                if (line === begun) {
-                    isBegun = true;
-                    resolve({ ended, disconnect: () => ssh.kill() });
-                } else {
-                    last = line.trim() || last;
-                    if (isBegun) {
-                        listener.hear?.(line);
-                    }
-                }
-            });
-            ssh.stderr.setEncoding("utf8").on("data", (text: string) => lines.add(text));
-            ssh.on("error", reject).on("close", (status) => {
-                lines.end();
-                cancelled.removeEventListener("abort", end);
-                rmSync(folder, { recursive: true, force: true });
-                reject(new Error(last));
-                if (status === 0) {
-                    succeed(stdout);
-                } else {
-                    fail(status === 255 ? new Error(`the connection broke: ${last}`) : new CommandFailed(last));
-                }
-            });
+    let [stdout, greeting, last] = ["", "", ""];
+    let isBegun = false;
+    ssh.stdout.setEncoding("utf8").on("data", (text: string) => (stdout += text));
+    const loggedIn = new Promise<void>((resolve, reject) => {
+        const lines = new Lines((line) => {
+            if (isBegun) {
+                last = line.trim() || last;
+                listener.hear?.(line);
+            } else if (line.endsWith(begun)) {
+                isBegun = true;
+                resolve();
+            } else {
+                greeting += `${line}\n`;
+            }
         });
-        ended.catch(() => {}); // without a login, nobody waits for it
+        ssh.stderr.setEncoding("utf8").on("data", (text: string) => lines.add(text));
+        ssh.on("error", ({ message }) => reject(new Error(`this login needs OpenSSH's program ssh (${message})`)));
+        ssh.on("close", () => {
+            lines.end();
+            reject(new Error("no answer"));
+        });
     });
+    const ended = new Promise<string>((resolve, reject) => {
+        ssh.on("close", (status) => {
+            if (status === 0) {
+                resolve(stdout);
+            } else if (status === 255 || status === null) {
+                reject(new Error(`the connection broke: ${complaintsIn(files.logOf(0)) || last || "no answer"}`));
+            } else {
+                reject(new CommandFailed(last || silentFailure(status, stdout)));
+            }
+        });
+    });
+    ended.catch(() => {}); // without a login, nobody waits for it
+    return { loggedIn, ended, disconnect: () => void ssh.kill(), greeting: () => greeting };
 }
 
-/** Source: ssh_config(5) */
-function configuration({ proxy, ...to }: Connection, knownHostsFile: string): string {
-    const host = (name: string, { host, port = 22, user = "root" }: Connection) =>
-        `Host ${name}\n  HostName ${host}\n  Port ${port}\n  User ${user}\n  HostKeyAlias ${name}\n`;
-    return `${host("host", to)}${proxy ? `  ProxyJump bastion\n${host("bastion", proxy as Connection)}` : ""}Host *
-  UserKnownHostsFile ${knownHostsFile}
-  GlobalKnownHostsFile none
-  StrictHostKeyChecking yes
-  BatchMode yes
-  ConnectTimeout 10
-  ServerAliveInterval 15
-  ServerAliveCountMax 10
-`;
+/** If a bastion fails, the hops behind it only find their connection closed. So the first complaint on the way counts. */
+function failureOf(hops: Connection[], files: OpenSshFiles, otherwise: string, greeting: string): Error {
+    const logs = hops.map((_, index) => files.logOf(index));
+    const index = logs.map((log) => complaintsIn(log) !== "").lastIndexOf(true);
+    const where = index > 0 ? `the bastion ${hops[index].host}: ` : "";
+    const reason = withGreeting(index < 0 ? otherwise : where + complaintsIn(logs[index]), greeting);
+    const isRefused = logs.some((log) => log.includes("SSH2_MSG_NEWKEYS received") && !/^Authenticated to /m.test(log));
+    return isRefused ? new RefusedLogin(reason) : new Error(reason);
 }
 
-function knownHosts({ hostKey, proxy }: Connection): string {
-    return `host ${hostKey}\n${proxy ? `bastion ${proxy.hostKey}\n` : ""}`;
+/** Leaves out the progress, and the advice on our temporary known_hosts file. */
+function complaintsIn(log: string): string {
+    const noise =
+        /^(debug\d:|OpenSSH_|Authenticated to |Transferred: |Bytes per second|Killed by|Add correct|Offending| {2})/;
+    const lines = log.split("\n").filter((line) => !noise.test(line) && !line.startsWith("Please contact"));
+    return lastWords(lines.join("\n"));
 }

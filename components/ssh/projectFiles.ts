@@ -1,7 +1,6 @@
-import { readFileSync } from "node:fs";
-import { homedir } from "node:os";
-import { join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
+import { FileError, orFileError } from "../../config/files/fileError";
+import { readText } from "../../config/files/readText";
 import type { NamedFile } from "../../config/ssh/sshEndpoint";
 import type { Mistake } from "../../config/validation/configError";
 
@@ -10,25 +9,24 @@ export const unknownText = pulumi.output(pulumi.unknown as unknown as string);
 
 /** Files that the configuration names. Paths are relative to the project or, after "~/", to the home folder. */
 export class ProjectFiles {
-    private readonly unread = new Map<string, Mistake>();
+    private readonly texts = new Map<string, string | undefined>();
+    private readonly unread: Mistake[] = [];
 
     /** A file's text; undefined if it cannot be read, which is recorded as a mistake. */
     read({ file, path }: NamedFile): string | undefined {
-        try {
-            return readFileSync(file.startsWith("~/") ? join(homedir(), file.slice(2)) : file, "utf8");
-        } catch (error) {
-            const words = `${JSON.stringify(file)} ${sayWhy(error as NodeJS.ErrnoException)}`;
-            this.unread.set(file, this.unread.get(file) ?? { path, words });
-            return undefined;
+        if (!this.texts.has(file)) {
+            // Keys are ASCII, so bytes that are not UTF-8 can only be in comments.
+            const read = orFileError(() => readText(file).text);
+            if (read instanceof FileError) {
+                this.unread.push({ path, words: read.message });
+            }
+            this.texts.set(file, read instanceof FileError ? undefined : read);
         }
+        return this.texts.get(file);
     }
 
     /** The files that could not be read, each once. */
     mistakes(): Mistake[] {
-        return [...this.unread.values()];
+        return this.unread;
     }
-}
-
-function sayWhy({ code, message }: NodeJS.ErrnoException): string {
-    return code === "ENOENT" ? "does not exist (paths are relative to the project)" : `cannot be read: ${message}`;
 }

@@ -1,15 +1,15 @@
-import type { types } from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
+import { isAuthorities } from "../../config/ssh/knownHosts";
 import { type SshEndpoint, sshEndpoints } from "../../config/ssh/sshEndpoint";
 import type { SshSecrets } from "../../config/sshSecrets";
 import { ConfigError } from "../../config/validation/configError";
+import { CommandLimits } from "./commandLimits";
+import type { ConnectionArgs as Connection } from "./connection";
 import { HostKeys } from "./hostKeys";
 import { PrivateKeys } from "./privateKeys";
 import { ProjectFiles, unknownText } from "./projectFiles";
 import type { Elevation } from "./sudo";
-
-type Connection = types.input.remote.ConnectionArgs;
 
 /**
  * Waits for a host that boots or a network that comes back: half a minute if connections are refused, more than 3
@@ -23,7 +23,8 @@ const patience = { dialErrorLimit: 15 };
  */
 export class SshAccess {
     private readonly files = new ProjectFiles();
-    private readonly hostKeys = new HostKeys(this.files);
+    private readonly limits = new CommandLimits();
+    private readonly hostKeys: HostKeys;
     private readonly privateKeys: PrivateKeys;
     private readonly connections = new Map<string, Connection>();
     /** Masters with a load balancer, by the load balancer's name. */
@@ -31,16 +32,20 @@ export class SshAccess {
 
     /**
      * @param machines resources that a host needs, by its name
+     * @param runner that will use the connections
      * @throws ConfigError that names every missing file and every missing key
      */
     constructor(
         plan: ClusterPlan,
         private readonly secrets: SshSecrets = {},
         machines: Record<string, pulumi.Resource[]> = {},
+        private readonly runner = plan.runner,
     ) {
-        this.privateKeys = new PrivateKeys(this.files, secrets);
+        const endpoints = sshEndpoints(plan);
+        this.hostKeys = new HostKeys(this.files, [...endpoints.values()], this.limits);
+        this.privateKeys = new PrivateKeys(this.files, secrets, this.limits);
         this.masterOf = new Map(plan.loadBalancers.map(({ name, master }) => [name, master]));
-        for (const [name, endpoint] of sshEndpoints(plan)) {
+        for (const [name, endpoint] of endpoints) {
             const connection = this.connect(endpoint);
             const urns = machines[this.masterOf.get(name) ?? name]?.map(({ urn }) => urn) ?? [];
             // So each step on the host depends on them, and they are deleted after its last one.
@@ -65,27 +70,38 @@ export class SshAccess {
     }
 
     private connect(endpoint: SshEndpoint): Connection {
-        const { host, port, user, hostKey, privateKeyFile, bastion } = endpoint;
-        const key = this.hostKeys.keyOf(endpoint);
+        const { path, host, port, user, bastion, route } = endpoint;
+        const hostKey = this.hostKeys.keyOf(endpoint);
+        const { openSsh: ofLogin, ...login } = this.privateKeys.login(endpoint);
+        const hostKeyAlias = isAuthorities(hostKey ?? "") ? route?.hostKeyAlias : undefined;
+        const openSsh = hostKeyAlias ? { ...ofLogin, hostKeyAlias } : ofLogin;
+        if (bastion?.bastion) {
+            this.limits.prevents("bastions", path, "is behind more than one bastion");
+        }
         return {
             host,
             port,
             user,
-            hostKey: hostKey ?? (key ? `${key.type} ${key.key}` : unknownText),
-            ...this.privateKeys.login(privateKeyFile),
+            hostKey: hostKey ?? unknownText,
+            ...login,
+            ...(openSsh && this.runner !== "command" && { openSsh }),
             ...patience,
             ...(bastion && { proxy: this.connect(bastion) }),
         };
     }
 
     private report(): void {
-        const mistakes = [...this.hostKeys.mistakes(), ...this.privateKeys.mistakes()];
+        const limits = this.runner === "command" ? this.limits : new CommandLimits();
+        const mistakes = [...this.hostKeys.mistakes(), ...this.privateKeys.mistakes(), ...limits.mistakes()];
         const absent = [...this.files.mistakes(), ...this.privateKeys.absent()];
         if (mistakes.length > 0 || (absent.length > 0 && !pulumi.runtime.isDryRun())) {
             throw new ConfigError([...mistakes, ...absent]);
         }
         for (const { path, words } of absent) {
             pulumi.log.warn(`${path}: ${words}; the preview continues without it, but 'pulumi up' will fail`);
+        }
+        for (const { path, words } of limits.warnings()) {
+            pulumi.log.warn(`${path}: ${words}`);
         }
     }
 }

@@ -1,12 +1,11 @@
 import { connect as connectTo, type Socket } from "node:net";
-import type { types } from "@pulumi/command";
-import type { Unwrap } from "@pulumi/pulumi";
-import { type AnyAuthMethod, Client, type ClientChannel, type ConnectConfig, type ParsedKey } from "ssh2";
+import { type AnyAuthMethod, Client, type ClientChannel, type ConnectConfig } from "ssh2";
 import { fingerprint, parseHostKey } from "../../config/schema/hostKey";
-import { parseLoginKey, UnusableKey } from "./loginKey";
+import { agentOf, type Connection } from "./connection";
+import { RefusedLogin, silentFailure, withGreeting } from "./loginFailure";
+import { loginKeyOf } from "./loginKey";
 
-/** A connection as in the state, with known values. */
-export type Connection = Unwrap<types.input.remote.ConnectionArgs>;
+export type { Connection };
 
 /** Seconds. */
 export interface Patience {
@@ -40,8 +39,6 @@ const alive = { keepaliveInterval: 15_000, keepaliveCountMax: 10 };
  */
 export class SshClient {
     private readonly bastions = new Map<string, Promise<Client>>();
-    /** Parsed once, also if that fails: a passphrase makes it slow on purpose. */
-    private readonly keys = new Map<string, ParsedKey | UnusableKey>();
 
     constructor(private readonly patience: Patience) {}
 
@@ -109,16 +106,20 @@ export class SshClient {
         if (known) {
             return known;
         }
-        const connected = this.connect(connection);
+        const connected = this.connect(connection).catch((error: NodeJS.ErrnoException) => {
+            const Kind = error instanceof RefusedLogin ? RefusedLogin : Error;
+            throw new Kind(`the bastion ${connection.host}: ${error.message || error.code}`);
+        });
         this.bastions.set(key, connected);
         const forget = () => this.bastions.delete(key);
         connected.then((client) => client.on("close", forget), forget);
         return connected;
     }
 
-    private loginOf({ user = "root", privateKey, privateKeyPassword }: Connection): ConnectConfig {
-        const key = privateKey ? this.parsed(privateKey, privateKeyPassword) : undefined;
-        const agent = process.env.SSH_AUTH_SOCK;
+    private loginOf(to: Connection): ConnectConfig {
+        const { user = "root", privateKey, privateKeyPassword } = to;
+        const key = privateKey ? loginKeyOf(privateKey, privateKeyPassword) : undefined;
+        const agent = agentOf(to);
         const logins: AnyAuthMethod[] = [
             ...(key ? [{ type: "publickey" as const, username: user, key }] : []),
             ...(agent ? [{ type: "agent" as const, username: user, agent }] : []),
@@ -130,30 +131,31 @@ export class SshClient {
             authHandler: logins,
         };
     }
-
-    private parsed(text: string, passphrase: string | undefined): ParsedKey {
-        const key = this.keys.get(text) ?? parseLoginKey(text, passphrase);
-        this.keys.set(text, key);
-        if (key instanceof UnusableKey) {
-            throw key;
-        }
-        return key;
-    }
 }
 
 function open(config: ConnectConfig): Promise<Client> {
     const client = new Client();
     return new Promise((resolve, reject) => {
+        let hasKeys = false;
+        let greeting = "";
+        const fail = (words: string) => reject(new (hasKeys ? RefusedLogin : Error)(withGreeting(words, greeting)));
         client
+            .on("handshake", () => {
+                hasKeys = true;
+                greeting = "";
+            })
+            .on("banner", (text) => (greeting += text))
             .on("ready", () => resolve(client))
             .on("error", (error) => {
                 // After a refusal of the SSH agent, the client tries the next key.
                 if (error.level !== "agent") {
-                    reject(error);
+                    fail(error.message);
                 }
             });
-        client.on("close", () => reject(new Error("the host closed the connection before the login")));
+        client.on("close", () => fail("the host closed the connection before the login"));
         client.connect(config);
+        // An sshd that turns a connection away can say why instead of its version.
+        config.sock?.once("data", (data: Buffer) => (greeting += data.toString().split("SSH-")[0]));
     });
 }
 
@@ -185,8 +187,13 @@ export function execute(client: Client, command: string, stdin: string, listener
                 if (status === 0) {
                     resolve(stdout);
                 } else {
-                    const isOver = typeof status === "number";
-                    reject(isOver ? new CommandFailed(last || `status ${status}`) : new Error("the session was ended"));
+                    reject(
+                        typeof status === "number"
+                            ? new CommandFailed(last || silentFailure(status, stdout))
+                            : new Error(
+                                  "the session was ended; if the step was quiet for long, look for ChannelTimeout in sshd_config",
+                              ),
+                    );
                 }
             });
             channel.end(stdin);

@@ -129,7 +129,12 @@ describe("SSH connections to hosts", () => {
             ].join("\n"),
         );
         const workers = [{ name: "w1", host: "192.0.2.21" }];
-        const config = { ssh: { knownHosts }, masters: [bare(m1), bare(m2), bare(m3)], workers };
+        const config = {
+            runner: "command" as const,
+            ssh: { knownHosts },
+            masters: [bare(m1), bare(m2), bare(m3)],
+            workers,
+        };
         assertGolden("mistakes/host-keys-not-usable.txt", mistakesOf(config));
     });
 

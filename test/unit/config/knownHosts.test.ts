@@ -105,11 +105,8 @@ describe("known_hosts", () => {
         );
     });
 
-    it("refuses a host that has only a @cert-authority entry", () => {
-        assert.equal(
-            find(`@cert-authority *.example.com ${ed1}`, "m1.example.com"),
-            "has only a @cert-authority for m1.example.com (line 1), and host certificates cannot be checked",
-        );
+    it("does not take the key of a @cert-authority for that of a host", () => {
+        assert.equal(find(`@cert-authority *.example.com ${ed1}`, "m1.example.com"), "has no key of m1.example.com");
         assert.equal(find([`@cert-authority * ${ed1}`, `m1 ${ed2}`], "m1"), ed2);
     });
 

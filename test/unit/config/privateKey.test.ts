@@ -22,7 +22,7 @@ describe("private keys", () => {
             const file = join(folder, title.replace(/\W/g, ""));
             execFileSync("ssh-keygen", ["-q", "-f", file, ...(options.includes("-N") ? [] : ["-N", ""]), ...options]);
             assert.equal(privateKeyForm(readFileSync(file, "utf8")), form);
-            assert.equal(privateKeyForm(readFileSync(`${file}.pub`, "utf8")), "unreadable");
+            assert.equal(privateKeyForm(readFileSync(`${file}.pub`, "utf8")), "public");
         });
     }
 });
