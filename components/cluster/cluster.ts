@@ -110,9 +110,8 @@ export class KubeadmCluster extends pulumi.ComponentResource {
 
     constructor(name: string, args: KubeadmClusterArgs, opts?: pulumi.ComponentResourceOptions) {
         keepSecretsOutOfDebugLog();
-        const { plan, access, etcdClientKey, s3SecretAccessKey } = planArgs(name, args);
+        const { plan, runnerName, access, etcdClientKey, s3SecretAccessKey } = planArgs(name, args);
         const manifest = networkManifest(plan, name);
-        const runnerName = chooseRunner(plan);
         const resources: pulumi.Resource[] = [];
         const transformations = [...(opts?.transformations ?? []), followRename, collectInto(resources)];
         super(clusterType, name, {}, { ...opts, transformations });
@@ -324,6 +323,8 @@ function planArgs(name: string, args: KubeadmClusterArgs) {
     );
     requireEtcdClientKey(plan, etcdClientKey);
     requireSecretAccessKey(plan, s3SecretAccessKey);
-    const access = new SshAccess(plan, { sshPrivateKey, sshPrivateKeyPassword, sudoPassword, sudoPasswords }, machines);
-    return { plan, access, etcdClientKey, s3SecretAccessKey };
+    const runnerName = chooseRunner(plan);
+    const secrets = { sshPrivateKey, sshPrivateKeyPassword, sudoPassword, sudoPasswords };
+    const access = new SshAccess(plan, secrets, machines, runnerName);
+    return { plan, runnerName, access, etcdClientKey, s3SecretAccessKey };
 }
