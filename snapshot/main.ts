@@ -1,4 +1,4 @@
-import { type ClusterInState, clustersInState } from "../recover/clusterInState";
+import type { ClusterInState } from "../recover/clusterInState";
 import { runStep } from "../recover/hostSteps";
 import { StackState } from "../recover/stackState";
 import { commandLine } from "../toolchain/commandLine";
@@ -24,7 +24,7 @@ async function main(): Promise<number> {
     refuseTogether(usage, { list, test, key });
     const say = (words: string) => console.error(words);
     const state = await StackState.open({ stack, folder: cwd });
-    const clusters = clustersInState(state.export("--show-secrets"));
+    const clusters = await state.clusters(say);
     if (clusters.length === 0) {
         throw new Error("This stack has no cluster. Name another one with --stack.");
     }
