@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { hostsOfStack } from "../check/stackHosts";
 import { resolved } from "../components/pulumi/resolved";
-import type { Connection } from "../components/ssh/connection";
+import { type Connection, hopsOf } from "../components/ssh/connection";
 import type { Elevation } from "../components/ssh/sudo";
 import { sshEndpoints } from "../config/ssh/sshEndpoint";
 import type { ClusterInState } from "./clusterInState";
@@ -23,9 +23,17 @@ export async function addConfiguredLogins(clusters: ClusterInState[], settings: 
         if (endpoints.get(name)?.host === saved.host) {
             const connection = { ...((await resolved(access.connection(name))) as Connection), hostKey: saved.hostKey };
             const elevation = (await resolved(access.elevation(name))) as Elevation;
-            if (!isDeepStrictEqual([connection, elevation], [saved, host.elevation])) {
+            if (
+                !isDeepStrictEqual([loginsOf(connection), elevation], [loginsOf(saved as Connection), host.elevation])
+            ) {
                 host.configured = { connection, elevation };
             }
         }
     }
+}
+
+/** The state of a `remote.Command` also has defaults of its plugin, which make no difference. */
+function loginsOf(connection: Connection): unknown[] {
+    const fields = ["host", "port", "user", "privateKey", "privateKeyPassword", "agentSocketPath", "openSsh"] as const;
+    return hopsOf(connection).map((hop) => fields.map((field) => hop[field]));
 }

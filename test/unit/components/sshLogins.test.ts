@@ -262,7 +262,7 @@ describe("logins as people have them", () => {
             elevation: { how: "root" },
         });
         const masters = [
-            hostOf("m1", {}),
+            hostOf("m1", { perDialTimeout: 15 }),
             hostOf("m2", { host: "192.0.2.12", privateKey: "old", hostKey: "of the state" }),
             hostOf("m3", { host: "192.0.2.99", privateKey: "old" }),
         ];
