@@ -71,6 +71,10 @@ export function settingChanges(folder: string): Map<string, SettingChange> {
         ...changes({}, { ...below("ssh", login), "network.cni": { manifest } }),
         ...changes({ "masters[].hostKey": undefined, ...knownHosts("old", hostKey) }, knownHosts("new", otherKey)),
         ...changes(
+            {},
+            { "ssh.configFile": file("ssh_config", "User ops\nIdentityFile none\nUserKnownHostsFile none\n") },
+        ),
+        ...changes(
             { "ssh.bastion": { host: "192.0.2.2", hostKey } },
             below("ssh.bastion", { ...login, host: "192.0.2.3", hostKey: otherKey }),
         ),
