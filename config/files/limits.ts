@@ -12,3 +12,6 @@ export const maxDepth = 100;
 
 /** Most text that the aliases of one YAML file may stand for. */
 export const maxAliasBytes = 32 * 2 ** 20;
+
+/** Most lines and commas in YAML. They stand for its values, each of which takes about 1 KiB while it is parsed. */
+export const maxLinesAndCommas = 500_000;

@@ -2,7 +2,7 @@ import { Composer, type CST, type Document, isMap, isScalar, isSeq, Lexer, LineC
 import type { FileText } from "./decode";
 import { errorAt, FileError, orFileError } from "./fileError";
 import { lenientLexer } from "./lenientLexer";
-import { maxDepth } from "./limits";
+import { maxDepth, maxLinesAndCommas } from "./limits";
 import { type Dialect, tooDeep, YamlValues } from "./yamlValues";
 
 /** Document of a YAML file. */
@@ -24,6 +24,10 @@ export function readYaml({ text: given, source }: FileText, dialect: Dialect): Y
     if (control >= 0) {
         const line = text.slice(0, control).split("\n").length;
         throw errorAt(source, line, "has a control character; is the file binary, compressed or of mixed encodings?");
+    }
+    if (text.split(/[\n,]/, maxLinesAndCommas + 2).length > maxLinesAndCommas + 1) {
+        const limit = maxLinesAndCommas.toLocaleString("en");
+        throw new FileError(`${source} has more than the limit of ${limit} lines and commas; is it the right file?`);
     }
     const strict = orFileError(() => documentsOf({ text, source }, dialect, new Lexer()));
     if (!(strict instanceof FileError)) {
@@ -56,6 +60,13 @@ function documentsOf({ text, source }: FileText, dialect: Dialect, lexer: Lexer)
     return documents;
 }
 
+/** Causes that are hard to see in a line, and that the library's messages do not name. */
+const slips: [RegExp, string][] = [
+    [/^ *\t/, "it is indented with a tab; use spaces"],
+    [/^[ -]*\u00a0|:\u00a0/, "it has a no-break space (U+00A0), as text from a web page may; use a normal space"],
+    [/^```/, "it has the ``` of Markdown; remove that line"],
+];
+
 type Fail = (offset: number, cause: string) => FileError;
 
 /** Stops at once where the text nests too deeply. The parser's stack also has the document and a scalar. */
@@ -76,7 +87,9 @@ function refuseSyntaxErrors({ errors }: Document.Parsed, text: string, fail: Fai
     if (error) {
         // The library appends the text that it did not expect, which may be a secret.
         const cause = error.message.replace(/(?<=\w): .*/s, "");
-        throw fail(Math.min(error.pos[0], text.trimEnd().length), `is not YAML: ${cause}`);
+        const offset = Math.min(error.pos[0], text.trimEnd().length);
+        const [line] = text.slice(text.slice(0, offset).lastIndexOf("\n") + 1).split("\n", 1);
+        throw fail(offset, `is not YAML: ${slips.find(([sign]) => sign.test(line))?.[1] ?? cause}`);
     }
 }
 

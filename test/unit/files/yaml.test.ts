@@ -49,6 +49,12 @@ describe("limits of YAML", () => {
         }
     });
 
+    it("allow no more values than fit into memory", () => {
+        for (const text of ["- a\n".repeat(500_001), `[${"a,".repeat(4e6)}]`]) {
+            assert.throws(() => read(text), /F has more than the limit of 500,000 lines and commas/);
+        }
+    });
+
     it("allow many aliases, but none that expand without bounds", () => {
         assert.equal((read(`- &a {b: c}\n${"- *a\n".repeat(5000)}`) as unknown[]).length, 5001);
         const levels = Array.from({ length: 30 }, (_, at) => `- &a${at + 1} [${`*a${at},`.repeat(9)}]\n`);
