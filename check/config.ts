@@ -2,7 +2,7 @@ import { effectiveConfig } from "../config/effectiveConfig";
 import { commandLine } from "../toolchain/commandLine";
 import { parseRequest } from "../toolchain/parseRequest";
 import { runMain } from "../toolchain/runMain";
-import { openStack } from "../toolchain/stackSettings";
+import { openStackDiscreetly } from "./openStack";
 import { configOfStack } from "./stackHosts";
 
 const usage = `${commandLine("config", "[--effective] [--stack NAME] [--cwd FOLDER]")}
@@ -15,7 +15,7 @@ Shows the settings of the cluster, and where each one is from.
 
 async function main(): Promise<number> {
     const { effective, stack, cwd } = parseRequest(usage, { effective: { type: "boolean" } }).values;
-    const { settings, outputs } = await openStack(stack, cwd);
+    const { settings, outputs } = await openStackDiscreetly(stack, cwd);
     const { config, masterCount } = configOfStack(settings);
     const all = effectiveConfig(config, await outputs(), masterCount);
     for (const { path, value, source } of all.filter((one) => effective || one.source !== "default")) {

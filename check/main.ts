@@ -1,10 +1,10 @@
 import { commandLine } from "../toolchain/commandLine";
 import { parseRequest } from "../toolchain/parseRequest";
 import { runMain } from "../toolchain/runMain";
-import { openStack } from "../toolchain/stackSettings";
 import { check } from "./check";
 import { exitStatusOf, inWords } from "./inWords";
 import { judge } from "./judgement";
+import { openStackDiscreetly } from "./openStack";
 
 const usage = `${commandLine("check", "[HOST…] [--stack NAME] [--cwd FOLDER] [--json]")}
 
@@ -20,7 +20,7 @@ Exit status: 0 if all is well, 1 if there are warnings, 2 if something would fai
 async function main(): Promise<number> {
     const { values, positionals: names } = parseRequest(usage, { json: { type: "boolean" } }, true);
     const { stack, cwd, json } = values;
-    const { stack: name, settings } = await openStack(stack, cwd);
+    const { stack: name, settings } = await openStackDiscreetly(stack, cwd);
     if (!json) {
         console.log(`Checks ${names.join(", ") || "all hosts"} of stack ${name} …`);
     }

@@ -1,9 +1,9 @@
+import { openStackDiscreetly } from "../check/openStack";
 import { hostsOfStack } from "../check/stackHosts";
 import { askHosts, type Question } from "../status/askHosts";
 import { commandLine } from "../toolchain/commandLine";
 import { parseRequest } from "../toolchain/parseRequest";
 import { runMain } from "../toolchain/runMain";
-import { openStack } from "../toolchain/stackSettings";
 import { type HostFacts, parseFacts } from "./hostFacts";
 import { inWords, resultsOf } from "./report";
 
@@ -25,7 +25,7 @@ async function main(): Promise<number> {
         accept: { type: "string", multiple: true, default: [] as string[] },
         json: { type: "boolean" },
     }).values;
-    const hosts = await askHosts(settings, hostsOfStack((await openStack(stack, cwd)).settings));
+    const hosts = await askHosts(settings, hostsOfStack((await openStackDiscreetly(stack, cwd)).settings));
     const silent = hosts.flatMap((host) => ("silent" in host ? [`${host.name} does not answer: ${host.silent}`] : []));
     const results = resultsOf(hosts);
     console.log(json ? JSON.stringify({ results, silent }, null, 2) : inWords(results, accept));

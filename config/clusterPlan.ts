@@ -22,7 +22,9 @@ import { placedLoadBalancers } from "./validation/nodePaths";
 import { packageWarnings } from "./validation/packages";
 import { patchWarnings } from "./validation/patches";
 import { preflightWarnings } from "./validation/preflightErrors";
+import { secretWarnings } from "./validation/publicSettings";
 import { revokedWarnings } from "./validation/revoked";
+import { masked } from "./validation/secrets";
 import type { SshRoutes } from "./validation/sshConfig";
 import { check } from "./validation/validate";
 
@@ -118,7 +120,8 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string)
             ...auditWarnings(config),
             ...fileWarnings(config),
             ...profileWarnings(config),
-        ],
+            ...secretWarnings(),
+        ].map(masked),
     };
 }
 

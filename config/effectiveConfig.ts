@@ -3,12 +3,14 @@ import { isNamedList, isTree } from "./defaults/merge";
 import { type KeptSettings, withDefaultsOfNewClusters } from "./newClusterDefaults";
 import type { ClusterConfig } from "./schema/cluster";
 import { ConfigError } from "./validation/configError";
+import { masked, maskedValue } from "./validation/secrets";
 import { check } from "./validation/validate";
 
 /** A value that the program uses. */
 export interface EffectiveSetting {
     /** Below `cluster`. Hosts, arguments and volumes have their name in it: "masters.m1.host". */
     path: string;
+    /** A secret is "[secret]". */
     value: unknown;
     /** Where the value is from: "stack file", "default", or that of a profile with its reason. */
     source: string;
@@ -49,7 +51,7 @@ export function effectiveConfig(
         return ofProfile.filter((one) => `${path}.`.startsWith(`${one.path}.`)).at(-1)?.source ?? "default";
     };
     const used = leavesOf(checked.config).filter(([, value]) => !isTree(value));
-    return used.map(([path, value]) => ({ path, value, source: sourceOf(path) }));
+    return used.map(([path, value]) => ({ path: masked(path), value: maskedValue(value), source: sourceOf(path) }));
 }
 
 type Leaf = [path: string, value: unknown];

@@ -2,10 +2,11 @@ import { createHash } from "node:crypto";
 import type { ClusterPlan } from "./clusterPlan";
 import { unappliedNodeSettings, unappliedSettings } from "./unappliedSettings";
 import type { Mistake } from "./validation/configError";
+import { hasSecretAt } from "./validation/secrets";
 
 /** What the state keeps of a configuration, so that the next preview finds changes that would not be applied. */
 export interface SettingsRecord {
-    /** Values of the immutable settings by path. None is a secret. */
+    /** Values of the immutable settings by path. */
     immutable: Record<string, string>;
     /** Digests of the settings that are not rolled out, by path. */
     unapplied: Record<string, string>;
@@ -44,7 +45,9 @@ export function settingsRecord(plan: ClusterPlan): SettingsRecord {
 export function changeMistakes(previous: SettingsRecord, plan: ClusterPlan): Mistake[] {
     return immutableSettings(plan).flatMap(({ path, name, value }) => {
         const had = previous.immutable[path] ?? value;
-        const words = `${name} cannot be changed: the cluster has ${had}, and the configuration says ${value}; set it back, or create a new cluster and move the workloads`;
+        // The former value of a secret is one, too, but is no longer in the configuration.
+        const former = hasSecretAt(`cluster.${path}`) ? "another value" : had;
+        const words = `${name} cannot be changed: the cluster has ${former}, and the configuration says ${value}; set it back, or create a new cluster and move the workloads`;
         return had === value ? [] : [{ path: `cluster.${path}`, words }];
     });
 }

@@ -1,9 +1,12 @@
 import * as pulumi from "@pulumi/pulumi";
+import { isConfigSecret } from "@pulumi/pulumi/runtime/config";
 import { closest } from "fastest-levenshtein";
+import { possibleSecrets, secretsInStackFile } from "./clusterSecrets";
 import type { ClusterConfig } from "./schema/cluster";
 import { stackSettings } from "./schema/stack";
 import { type SshSecrets, sshSecretsOf } from "./sshSecrets";
 import { ConfigError, type Mistake } from "./validation/configError";
+import { rememberSecrets } from "./validation/secrets";
 import { check } from "./validation/validate";
 import { withWorkersOf } from "./workersFile";
 
@@ -19,7 +22,7 @@ export interface StackConfig extends ClusterConfig, SshSecrets {
  * @throws ConfigError with all mistakes
  */
 export function readStack(config = new pulumi.Config()): StackConfig {
-    const listed = withWorkersOf(config.get("workersFile"), config.getObject<ClusterConfig>("cluster"));
+    const listed = withWorkersOf(config.get("workersFile"), clusterOf(config));
     const { cluster } = listed;
     const count = config.get("masterCount");
     const mistakes = [
@@ -40,6 +43,17 @@ export function readStack(config = new pulumi.Config()): StackConfig {
         ["etcdClientKey", "s3SecretAccessKey"].map((name) => [name, config.getSecret(name)]),
     );
     return { ...checked.given, masterCount, ...secrets, ...sshSecretsOf(config) };
+}
+
+/** Returns the setting `cluster` in plain text, and remembers its secrets. */
+function clusterOf(config: pulumi.Config): ClusterConfig | undefined {
+    const key = `${config.name}:cluster`;
+    const cluster = config.getObject<ClusterConfig>("cluster");
+    if (isConfigSecret(key)) {
+        const inFile = secretsInStackFile(pulumi.getStack(), key, cluster);
+        rememberSecrets(inFile?.length ? inFile : possibleSecrets(cluster));
+    }
+    return cluster;
 }
 
 /** Finds unknown settings. Pulumi accepts any name, so a misspelt setting would have no effect and cause no error. */

@@ -1,10 +1,10 @@
 import { exitStatusOf } from "../check/inWords";
+import { openStackDiscreetly } from "../check/openStack";
 import type { Finding } from "../check/report";
 import { hostsOfStack } from "../check/stackHosts";
 import { commandLine } from "../toolchain/commandLine";
 import { parseRequest, refuseTogether } from "../toolchain/parseRequest";
 import { runMain } from "../toolchain/runMain";
-import { openStack } from "../toolchain/stackSettings";
 import { askHosts, state } from "./askHosts";
 import { type ClusterStatus, statusOf } from "./clusterStatus";
 import { inWords } from "./inWords";
@@ -32,7 +32,7 @@ type Form = Partial<Record<"json" | "html" | "svg", boolean>>;
 async function main(): Promise<number> {
     const { stack: wanted, cwd, ...form } = parseRequest(usage, { json: flag, html: flag, svg: flag }).values;
     refuseTogether(usage, form);
-    const { stack, settings } = await openStack(wanted, cwd);
+    const { stack, settings } = await openStackDiscreetly(wanted, cwd);
     const hosts = hostsOfStack(settings);
     const status = statusOf(stack, hosts.plan, await askHosts(state, hosts));
     const problems = problemsOf(status);

@@ -3,6 +3,7 @@ import { NodePatch } from "@pulumi/kubernetes/core/v1/nodePatch";
 import { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
+import { withSecretsMarked } from "../pulumi/keepSecret";
 import { flannel } from "./flannel";
 import { Manifest } from "./manifest";
 import { type NetworkManifest, networkManifest } from "./networkManifest";
@@ -88,7 +89,7 @@ export class Addons extends pulumi.ComponentResource {
         }
         new NodePatch(
             `${this.name}-${name}-labels`,
-            { metadata: { name, labels, annotations: { "pulumi.com/patchForce": "true" } } },
+            { metadata: { name, labels: withSecretsMarked(labels), annotations: { "pulumi.com/patchForce": "true" } } },
             {
                 parent: this,
                 provider: this.provider,

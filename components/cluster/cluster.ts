@@ -36,6 +36,7 @@ import { keepSecretsOutOfDebugLog } from "../pulumi/debugLog";
 import { throwWithFixedMessage } from "../pulumi/fixedMessage";
 import { followRename } from "../pulumi/followRename";
 import { hideFields } from "../pulumi/hideFields";
+import { secretIfAny } from "../pulumi/keepSecret";
 import { commandRunner } from "../ssh/commandRunner";
 import { SshAccess } from "../ssh/sshAccess";
 import { pluginRunner } from "../ssh/stepRunner";
@@ -280,7 +281,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         guardDeletion({ ...context, on: on.host, resources: guarded, protect: plan.protect }, child);
         // Settings that the masters have refused must not become the ones that later runs insist on.
         const accepted = pulumi.all(mastersJoined.all.map(({ urn }) => urn)).apply(async () => (await checked).record);
-        this.registerOutputs({ endpoint: this.endpoint, kubeconfig: this.kubeconfig, record: accepted });
+        this.registerOutputs({ endpoint: this.endpoint, kubeconfig: this.kubeconfig, record: secretIfAny(accepted) });
     }
 
     /**

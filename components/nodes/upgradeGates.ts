@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { local } from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
+import { withSecretsMarked } from "../pulumi/keepSecret";
 import { withoutComments } from "../ssh/hostScripts";
 import type { HostStep } from "../ssh/hostStep";
 
@@ -67,7 +68,11 @@ export class UpgradeGates {
                   {
                       create: script,
                       update: script,
-                      environment: { GATE: command, NODE: name.replace(/^(after-|before$)/, ""), UPGRADE: upgrade },
+                      environment: {
+                          ...withSecretsMarked({ GATE: command }),
+                          NODE: name.replace(/^(after-|before$)/, ""),
+                          UPGRADE: upgrade,
+                      },
                       stdin: this.kubeconfig,
                   },
                   { ...this.opts, ...opts },

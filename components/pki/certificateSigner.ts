@@ -3,6 +3,7 @@ import { createRequire } from "node:module";
 import { join, relative } from "node:path";
 import { local } from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
+import { secretIfAny } from "../pulumi/keepSecret";
 import type { WantedCertificate } from "./certificateCheck";
 import type { CaName, SigningRequest } from "./signingRequest";
 
@@ -53,7 +54,13 @@ export class CertificateSigner {
         // Signed again in place: resources that depend on it are updated, and never replaced.
         const signed = new local.Command(
             name,
-            { create: run, update: run, stdin, logging: "stderr", addPreviousOutputInEnv: false },
+            {
+                create: run,
+                update: run,
+                stdin: secretIfAny(stdin, /^cluster\.pki\.external\.sign$/),
+                logging: "stderr",
+                addPreviousOutputInEnv: false,
+            },
             opts,
         );
         return signed.stdout.apply((text) => `${text.trim()}\n`);

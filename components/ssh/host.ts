@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type DeliveredFile, listFile, stepInput } from "../hostFiles/delivery";
+import { secretIfAny, withSecretsMarked } from "../pulumi/keepSecret";
 import { allScripts, hostScripts, runStep, unpackAndRun } from "./hostScripts";
 import type { HostStep, HostStepArgs } from "./hostStep";
 import type { SshAccess } from "./sshAccess";
@@ -188,7 +189,8 @@ export class Host {
     }
 
     private stdinOf(files: pulumi.Input<DeliveredFile[]>): pulumi.Output<string> {
-        return pulumi.all([this.args.clusterId, files]).apply(([id, known]) => stepInput(id, known));
+        const stdin = pulumi.all([this.args.clusterId, files]).apply(([id, known]) => stepInput(id, known));
+        return secretIfAny(stdin, /^cluster\.(?!containerd\b)/);
     }
 
     /** Adds a file that changes if changes by hand were found on this host. So the step runs again, and undoes them. */
@@ -199,8 +201,9 @@ export class Host {
     }
 
     private withScripts(scripts: string[], files: pulumi.Input<DeliveredFile[]>): pulumi.Output<string> {
+        // Only first steps get containerd's settings. So with a registry's password, previews still show the other files.
         return pulumi
-            .all([hostScripts(scripts), this.stdinOf(files)])
+            .all([hostScripts(scripts), secretIfAny(this.stdinOf(files))])
             .apply(([archive, rest]) => `${archive}\n${rest}`);
     }
 
@@ -223,7 +226,7 @@ export class Host {
             stdin: stdinFor(stdin, this.elevation),
             ...(lastStdin !== undefined && { lastStdin: stdinFor(lastStdin, this.elevation) }),
             brief: this.args.brief,
-            connection: this.args.access.connection(this.name),
+            connection: withSecretsMarked(this.args.access.connection(this.name)),
         };
     }
 }

@@ -1,4 +1,5 @@
 import { RunError } from "@pulumi/pulumi";
+import { maskedAbout } from "./secrets";
 
 /** Mistake in a configuration. */
 export interface Mistake {
@@ -14,15 +15,17 @@ export interface Mistake {
 
 /** Reports all mistakes of a configuration before a host is changed. Pulumi shows a RunError without a stack trace. */
 export class ConfigError extends RunError {
+    /** Without secrets. */
+    readonly mistakes: Mistake[];
+
     /** @param cluster name of the cluster, if the program may have several */
-    constructor(
-        readonly mistakes: Mistake[],
-        cluster?: string,
-    ) {
+    constructor(found: Mistake[], cluster?: string) {
+        const mistakes = found.map((one) => ({ ...one, words: maskedAbout(one.path, one.words) }));
         const where = cluster === undefined ? "; nothing" : ` of cluster "${cluster}"; nothing in it`;
         const heading = `${sayHowMany(mistakes.length)} in the configuration${where} was changed:`;
         super([heading, ...abridged(mistakes).map(sayMistake)].join("\n"));
         this.name = "ConfigError";
+        this.mistakes = mistakes;
     }
 }
 

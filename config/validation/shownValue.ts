@@ -1,6 +1,8 @@
-/** Formats a value for messages: on one line, shortened, and without private keys. */
+import { maskedValue } from "./secrets";
+
+/** Formats a value for messages: on one line, shortened, and without secrets and private keys. */
 export function shown(value: unknown): string {
-    const text = JSON.stringify(value) ?? String(value);
+    const text = JSON.stringify(value) === undefined ? String(value) : JSON.stringify(maskedValue(value));
     if (text.includes("PRIVATE KEY")) {
         return "(a private key)";
     }

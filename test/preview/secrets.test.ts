@@ -1,0 +1,65 @@
+import { strict as assert } from "node:assert";
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { projectFolder } from "../../toolchain/projectState";
+import { StandInCluster } from "../support/engine/standInCluster";
+
+const mark = "zq7marked";
+const apiServer = "cluster.kubeadm.clusterConfiguration.apiServer";
+const registry = 'cluster.containerd.plugins["io.containerd.cri.v1.images"].registry.configs["example.com"]';
+/** One for each way into the state: a private file, a public file, the output `record`, and a local command. */
+const secrets = {
+    [`${registry}.auth.password`]: `${mark}"1`,
+    [`${apiServer}.extraArgs[0].value`]: `/${mark}2`,
+    "cluster.upgrade.before": `true ${mark}3`,
+};
+
+for (const runner of ["command", "plugin"] as const) {
+    describe(`secrets in the setting cluster, with runner: ${runner}`, function () {
+        this.timeout(600_000);
+        this.bail(true);
+
+        let cluster: StandInCluster;
+        const assertUnmarked = (text: string): void =>
+            assert.equal(text.match(`.{0,200}${mark}.{0,20}`)?.[0], undefined);
+
+        before(async () => {
+            cluster = await StandInCluster.start("c");
+            const kubeadm = {
+                clusterConfiguration: { apiServer: { extraArgs: [{ name: "etcd-prefix", value: "" }] } },
+            };
+            cluster.stack.configure({ cluster: cluster.config({ runner, kubeadm }, ["m1"], []), secrets });
+        });
+        after(() => cluster?.remove());
+
+        it("are neither in the output of a run nor in any file of the backend", () => {
+            assertUnmarked(cluster.stack.upOrThrow("--diff").output);
+            for (const file of cluster.stack.stateFiles()) {
+                assertUnmarked(readFileSync(file, "utf8"));
+            }
+        });
+
+        if (runner === "command") {
+            return;
+        }
+
+        it("are not shown by npm run config, unlike the settings beside them", () => {
+            const { stack } = cluster;
+            const args = [join(projectFolder, "check", "config.ts"), "--stack", stack.name, "--cwd", stack.folder];
+            const tsx = join(projectFolder, "node_modules", ".bin", "tsx");
+            const { stdout, stderr } = spawnSync(tsx, args, { env: stack.environment(), encoding: "utf8" });
+            assertUnmarked(stdout + stderr);
+            assert.match(stdout, /\.auth\.password: "\[secret\]"/, stderr);
+            assert.match(stdout, /^ssh\.privateKeyFile: "\//m);
+        });
+
+        it("are not in the error about a change, which the secret record still finds", () => {
+            const args = ["config", "set", "--secret", "--path", `${apiServer}.extraArgs[0].value`];
+            assert.equal(cluster.stack.pulumi(args, `/${mark}4`).status, 0);
+            const { output } = cluster.stack.pulumi(["preview", "--diff"]);
+            assert.match(output, /etcd-prefix cannot be changed/);
+            assertUnmarked(output);
+        });
+    });
+}
