@@ -169,11 +169,11 @@ describe("changing settings of an existing cluster @long", function () {
     });
 
     it("restores the previous kubelet settings if kubelet fails", async () => {
-        declare({ ...wanted, kubeletConfiguration: { maxPods: -5 } });
+        declare({ ...wanted, kubeletConfiguration: { iptablesDropBit: 99 } });
         const { status, output } = cluster.stack.up();
         assert.notEqual(status, 0);
         assert.match(output, /m1: step maintain failed: kubelet does not run with the configured settings/);
-        assert.match(output, /maxPods \(--max-pods\) -5 must not be a negative number/);
+        assert.match(output, /iptablesDropBit \(--iptables-drop-bit\) 99 must be between 0 and 31/);
         await cluster.consistsOf(masters, workers);
     });
 
