@@ -23,6 +23,7 @@ import { packageWarnings } from "./validation/packages";
 import { patchWarnings } from "./validation/patches";
 import { preflightWarnings } from "./validation/preflightErrors";
 import { secretWarnings } from "./validation/publicSettings";
+import { unknownFields } from "./validation/rejectedAtJoin";
 import { revokedWarnings } from "./validation/revoked";
 import { masked } from "./validation/secrets";
 import type { SshRoutes } from "./validation/sshConfig";
@@ -120,6 +121,7 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string)
             ...auditWarnings(config),
             ...fileWarnings(config),
             ...profileWarnings(config),
+            ...unknownFields(config.kubeadm).map(({ path, words }) => `${path} ${words}`),
             ...secretWarnings(),
         ].map(masked),
     };

@@ -4,6 +4,7 @@ import type { ClusterConfig } from "../../config/schema/cluster";
 import { lastResourceOutputs, type ResourceOutputs } from "../pulumi/lastOutputs";
 import { resolved } from "../pulumi/resolved";
 import { type ClusterRecord, checkedRecord } from "./clusterRecord";
+import { refuseFailingJoins } from "./failingJoins";
 import type { FirstMaster } from "./firstMaster";
 import { migrationWarnings, type RunnerName, refuseRunnerMismatch } from "./runnerChoice";
 import { stepsInState } from "./stepsInState";
@@ -38,6 +39,7 @@ export async function checkState(
     }
     const steps = stepsInState(state, name, await resolved(init.id.result));
     refuseRunnerMismatch(runnerName, steps);
+    refuseFailingJoins(plan, steps);
     for (const warning of migrationWarnings(runnerName, plan, steps)) {
         pulumi.log.warn(warning, cluster);
     }

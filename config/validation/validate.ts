@@ -21,6 +21,7 @@ import { packageMistakes } from "./packages";
 import { patchMistakes } from "./patches";
 import { withStandIns } from "./placeholders";
 import { withoutQuotes } from "./quotedValues";
+import { rejectedValues } from "./rejectedValues";
 import { removedSettings } from "./removedSettings";
 import { ownedMistakes } from "./reservedArguments";
 import { revokedMistakes } from "./revoked";
@@ -90,6 +91,7 @@ function comparisons(config: CompleteClusterConfig, count: number | undefined): 
         ...packageMistakes(config),
         ...ownedMistakes(config),
         ...removedSettings(config),
+        ...rejectedValues(config),
         ...etcdMistakes(config),
         ...fileMistakes(config),
         ...patchMistakes(config),
