@@ -47,7 +47,11 @@ export const virtualIp = z.strictObject({
         .describe("Unused address in the network of the load balancers."),
     interface: z
         .string()
-        .regex(/^[^\s/'"{}#!]{1,15}$/, "is not the name of a network interface")
+        // keepalived.conf cannot escape these characters, and the name is also in a command of a systemd unit.
+        .regex(
+            /^[^\s/'"`{}#!$%;&|<>()\\]{1,15}$/,
+            "is not the name of a network interface: up to 15 characters, without spaces, quotes and special characters of the shell",
+        )
         .meta({ examples: ["eth0"] })
         .optional()
         .describe("Network interface for the address. Default: the one with the load balancer's own address."),

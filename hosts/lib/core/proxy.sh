@@ -19,8 +19,12 @@ with_proxy() {
 # Prints nothing if the configuration has no proxy: then the host's own drop-ins apply.
 wanted_containerd_proxy() {
   [ -z "${PROXY_HTTP:-}${PROXY_HTTPS:-}" ] \
-    || printf '[Service]\nEnvironment="HTTP_PROXY=%s" "HTTPS_PROXY=%s" "NO_PROXY=%s"' "$PROXY_HTTP" "$PROXY_HTTPS" "$NO_PROXY"
+    || printf '[Service]\nEnvironment="HTTP_PROXY=%s" "HTTPS_PROXY=%s" "NO_PROXY=%s"' \
+      "$(unit_text "$PROXY_HTTP")" "$(unit_text "$PROXY_HTTPS")" "$(unit_text "$NO_PROXY")"
 }
+
+# unit_text TEXT: escapes it for double quotes in Environment=. Source: systemd.syntax(7), Quoting; systemd.unit(5), Specifiers
+unit_text() { printf '%s\n' "$1" | sed 's/[\\"]/\\&/g; s/%/%%/g'; }
 
 containerd_has_proxy() { [ "$(wanted_containerd_proxy)" = "$(cat "$containerd_proxy" 2>/dev/null)" ]; }
 
