@@ -12,6 +12,7 @@ import { auditWarnings } from "./validation/audit";
 import { validityWarnings } from "./validation/certificateValidity";
 import { ConfigError } from "./validation/configError";
 import { masterWarnings } from "./validation/counts";
+import { dateWarnings } from "./validation/dates";
 import { encryptionWarnings } from "./validation/encryption";
 import { balancedAddress, endpointWarnings } from "./validation/endpoint";
 import { etcdWarnings } from "./validation/etcd";
@@ -122,6 +123,7 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string)
             ...fileWarnings(config),
             ...profileWarnings(config),
             ...unknownFields(config.kubeadm).map(({ path, words }) => `${path} ${words}`),
+            ...dateWarnings(config),
             ...secretWarnings(),
         ].map(masked),
     };

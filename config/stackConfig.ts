@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { isConfigSecret } from "@pulumi/pulumi/runtime/config";
+import * as runtimeConfig from "@pulumi/pulumi/runtime/config";
 import { closest } from "fastest-levenshtein";
 import { possibleSecrets, secretsInStackFile } from "./clusterSecrets";
 import type { ClusterConfig } from "./schema/cluster";
@@ -9,6 +9,9 @@ import { ConfigError, type Mistake } from "./validation/configError";
 import { rememberSecrets } from "./validation/secrets";
 import { check } from "./validation/validate";
 import { withWorkersOf } from "./workersFile";
+
+/** The SDK does not declare it. Its public functions do not tell whether a setting has a secret. */
+const { isConfigSecret } = runtimeConfig as unknown as { isConfigSecret(key: string): boolean };
 
 /** Configuration of a stack. */
 export interface StackConfig extends ClusterConfig, SshSecrets {

@@ -1,5 +1,8 @@
+import type { z } from "zod";
 import { isTree } from "../defaults/merge";
-import { type JsonSchema, schemaAt, variants } from "../schema/jsonSchema";
+import type { CompleteClusterConfig } from "../schema/cluster";
+import { kubeletFields, kubeProxyFields } from "../schema/componentFields";
+import { type JsonSchema, jsonSchemaOf, schemaAt, variants } from "../schema/jsonSchema";
 
 /**
  * Returns a copy in which whole numbers and booleans in quotes have the type that their setting needs. Templates and
@@ -18,11 +21,24 @@ export function withoutQuotes(value: unknown, schema: JsonSchema | undefined): u
             Object.entries(value).map(([key, one]) => [key, withoutQuotes(one, schemaAt(schema, [key]))]),
         );
     }
-    const types = variants(schema).map(({ type }) => type);
+    const types = variants(schema).flatMap(({ type }) => type);
     if (typeof value !== "string" || types.includes("string")) {
         return value;
     }
-    const isNumber = types.includes("integer") && /^(0|[1-9]\d*)$/.test(value);
+    const isNumber = (types.includes("integer") || types.includes("number")) && /^(0|[1-9]\d*)$/.test(value);
     const isBoolean = types.includes("boolean") && /^(true|false)$/.test(value);
     return isNumber || isBoolean ? JSON.parse(value) : value;
+}
+
+/** The same for the fields of kubelet and kube-proxy, whose types the schema of a cluster does not have. */
+export function withoutQuotesInComponents(config: CompleteClusterConfig): CompleteClusterConfig {
+    if (config.masters.some(({ adopt }) => adopt)) {
+        return config; // it works with the quotes, and its files must not change
+    }
+    const typed = <Settings>(settings: Settings, fields: z.ZodType): Settings =>
+        fields.safeParse(settings).success ? settings : (withoutQuotes(settings, jsonSchemaOf(fields)) as Settings);
+    const { kubeadm } = config;
+    const kubeletConfiguration = typed(kubeadm.kubeletConfiguration, kubeletFields);
+    const kubeProxyConfiguration = typed(kubeadm.kubeProxyConfiguration, kubeProxyFields);
+    return { ...config, kubeadm: { ...kubeadm, kubeletConfiguration, kubeProxyConfiguration } };
 }

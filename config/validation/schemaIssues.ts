@@ -1,7 +1,8 @@
 import { Output } from "@pulumi/pulumi";
 import type { z } from "zod";
-import { type JsonSchema, schemaAt } from "../schema/jsonSchema";
+import { type JsonSchema, schemaAt, variants } from "../schema/jsonSchema";
 import type { Mistake } from "./configError";
+import { dateAdvice, isConvertedDate } from "./dates";
 import { type SettingPath, sayPath, valueAt } from "./settingPath";
 import { inYaml, shown } from "./shownValue";
 import { guessMeant } from "./unknownSetting";
@@ -69,6 +70,9 @@ function told(issue: Issue, value: unknown, schema: JsonSchema): Pick<Mistake, "
         // What the user wrote is lost: 007 has become 7, and 1.10 has become 1.1.
         return { words: `${issue.message}; put it in quotes, or use 'pulumi config set --type string'` };
     }
+    if (isConvertedDate(value)) {
+        return { words: `${shown(value)} ${dateAdvice}` };
+    }
     // For an enum, the message already lists all values.
     return { words: `${shown(value)} ${issue.message}`, example: issue.code === "invalid_value" ? undefined : example };
 }
@@ -86,7 +90,7 @@ function isRequired(schema: JsonSchema, path: SettingPath): boolean {
 
 function isRightInQuotes(value: unknown, setting: JsonSchema | undefined): boolean {
     const isPlain = typeof value === "number" || typeof value === "boolean";
-    return isPlain && new RegExp(setting?.pattern ?? "").test(String(value));
+    return isPlain && variants(setting ?? {}).every(({ pattern = "" }) => new RegExp(pattern).test(String(value)));
 }
 
 /** Returns the schema's first example of a setting. */

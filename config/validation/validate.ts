@@ -20,7 +20,7 @@ import { networkMistakes } from "./networks";
 import { packageMistakes } from "./packages";
 import { patchMistakes } from "./patches";
 import { withStandIns } from "./placeholders";
-import { withoutQuotes } from "./quotedValues";
+import { withoutQuotes, withoutQuotesInComponents } from "./quotedValues";
 import { rejectedValues } from "./rejectedValues";
 import { removedSettings } from "./removedSettings";
 import { ownedMistakes } from "./reservedArguments";
@@ -49,7 +49,7 @@ export function check(written: unknown, count: number | undefined): Checked {
     const ofCount = countMistakes(count);
     const possible = ofCount.length > 0 ? undefined : count;
     if (parsed.success) {
-        const config = withProfile(parsed.data);
+        const config = withProfile(withoutQuotesInComponents(parsed.data));
         const mistakes = [...ofCount, ...comparisons(config, possible)];
         const withAliases = sshRoutes ? withoutQuotes(written, jsonSchema()) : input;
         const given = { ...(withAliases as ClusterConfig), kubernetesVersion: config.kubernetesVersion };
@@ -58,7 +58,7 @@ export function check(written: unknown, count: number | undefined): Checked {
     const told = schemaMistakes(parsed.error.issues, root, input, jsonSchema());
     const unsure = new Set(told.map(({ path, meant }) => meant ?? path));
     const repaired = withStandIns(input, (path) => unsure.add(sayPath(root, path)));
-    const found = repaired ? comparisons(withProfile(repaired), possible) : [];
+    const found = repaired ? comparisons(withProfile(withoutQuotesInComponents(repaired)), possible) : [];
     return { mistakes: [...told, ...ofCount, ...found.filter((mistake) => !followsFrom(mistake, unsure))] };
 }
 

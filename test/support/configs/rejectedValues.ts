@@ -11,12 +11,12 @@ const names = (name: string): Kubeadm => ({ clusterConfiguration: { apiServer: {
 const images = (imageRepository: string): Kubeadm => ({ clusterConfiguration: { imageRepository } });
 
 export const rejectedByKubeadm: Rejected[] = [
-    [kubelet({ maxPods: "200" }), /cannot unmarshal string/],
+    [kubelet({ maxPods: "many" }), /cannot unmarshal string/],
     [kubelet({ systemReserved: { cpu: 1 } }), /cannot unmarshal number/],
     [kubelet({ clusterDNS: "10.96.0.10" }), /cannot unmarshal string/],
     [kubelet({ shutdownGracePeriod: 30 }), /cannot unmarshal number/],
     [kubelet({ imageMaximumGCAge: "7d" }), /unknown unit/],
-    [proxy({ ipvs: { strictARP: "true" } }), /cannot unmarshal string/],
+    [proxy({ ipvs: { strictARP: "enabled" } }), /cannot unmarshal string/],
     [names("api.example.com:6443"), /altname is not a valid/],
     [names("a.example.com,b.example.com"), /altname is not a valid/],
     [{ clusterConfiguration: { etcd: { local: { serverCertSANs: ["Etcd"] } } } }, /altname is not a valid/],

@@ -36,6 +36,10 @@ describe("values as people write them", () => {
             retainDataDays: as(0),
             protect: as(true),
             encryption: as(false),
+            kubeadm: {
+                kubeletConfiguration: { maxPods: as(200), podPidsLimit: as(4096), systemReserved: { cpu: "1" } },
+                kubeProxyConfiguration: { ipvs: { strictARP: as(true) } },
+            },
         });
         assert.deepEqual(planOf(settings(String)), planOf(settings((value) => value)));
     });
@@ -60,6 +64,13 @@ describe("values as people write them", () => {
                 ["cluster.ssh.port"],
             );
         }
+    });
+
+    it("a date without quotes is not passed on silently", () => {
+        const value = "2026-01-02 00:00:00 +0000 UTC"; // from `pulumi config --json` 3.279.0, for 2026-01-02
+        assert.match(errorOf(worker({ labels: { bought: value } })).message, /put the date in quotes/);
+        const kubeadm = { clusterConfiguration: { apiServer: { extraEnvs: [{ name: "SINCE", value }] } } };
+        assert.match(planOf({ kubeadm }).warnings.join(), /put the date in quotes/);
     });
 
     it("the advice for the labels 007 and 1.10 has neither 7 nor 1.1", () => {
