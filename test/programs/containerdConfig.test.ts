@@ -122,6 +122,26 @@ describe("containerd configuration on a host", () => {
         assert.ok(!existsSync(join(folder, "kubeadm-ha.toml")));
     });
 
+    it("names a registry's password that it replaces, but not its value", () => {
+        const withPassword = (password: string) => ({
+            plugins: {
+                "io.containerd.cri.v1.images": { registry: { configs: { "example.com": { auth: { password } } } } },
+            },
+        });
+        write("config.toml", containerdConfiguration(withPassword("former-one")));
+        const said = configure(withPassword("new-one"));
+        assert.match(said, /replaced settings: .*password = \[secret\]/);
+        assert.doesNotMatch(said, /-one/);
+    });
+
+    it("names the settings that containerd ignores", () => {
+        const registry = { configs: { "example.com": { tls: { ca_file: "/ca.crt" } } } };
+        assert.match(
+            configure({ oom: 1, plugins: { "io.containerd.cri.v1.images": { registry } } }),
+            /containerd ignores these settings under 'containerd': oom, registry configs example\.com tls$/,
+        );
+    });
+
     it("refuses a different folder on a node, because its containers would be started twice", () => {
         configure();
         const refused =

@@ -108,6 +108,7 @@ check_containerd_config() {
   refuse_disabled_cri "$folder/all.toml"
   refuse_moved_containers "$folder"
   refuse_overriding_imports "$folder"
+  say_what_is_ignored
   if [ -e "$found_containerd_config.new" ]; then say_what_is_kept "$folder"; fi
   rm -rf "$folder"
 }
@@ -151,9 +152,10 @@ refuse_overriding_imports() {
     "remove the setting from that file; to keep its value, set it under 'containerd'; then run 'pulumi up' again"
 }
 
-# changed_settings OLD NEW: prints the lines of OLD that are not in NEW, without indentation.
+# changed_settings OLD NEW: prints the lines of OLD that are not in NEW, without indentation and credentials.
 changed_settings() {
-  diff <(sed '/^imports = /d' "$1") <(sed '/^imports = /d' "$2") | sed -n 's/^< *//p' | grep ' = ' || true
+  diff <(sed '/^imports = /d' "$1") <(sed '/^imports = /d' "$2") | sed -n 's/^< *//p' | grep ' = ' \
+    | sed -E 's/^([^=]*(password|auth|token|secret)[^=]* = ).*/\1[secret]/I; s#://[^/ ]*@#://[secret]@#g' || true
 }
 
 imported_files() {
@@ -164,6 +166,14 @@ imported_files() {
       [[ $file == "$own_containerd_config"* || ! -e $file ]] || echo "$file"
     done
   done
+}
+
+# containerd only warns about a setting that it does not know, such as tls.ca_file of a registry.
+say_what_is_ignored() {
+  local ignored
+  ignored=$(containerd --config "$own_containerd_config.new" config dump 2>&1 >/dev/null \
+    | sed -En 's/.*Ignoring unknown key.* key=("([^"]*)"|([^ ]*)).*/\2\3/p') || true
+  [ -z "$ignored" ] || say "warning: containerd ignores these settings under 'containerd': ${ignored//$'\n'/, }"
 }
 
 say_what_is_kept() {
