@@ -1,4 +1,6 @@
 import { strict as assert } from "node:assert";
+import { readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { StandInCluster } from "../support/engine/standInCluster";
 import { told } from "../support/engine/told";
 import { assertGolden } from "../support/golden";
@@ -52,6 +54,18 @@ describe("recovery command", function () {
         // prepare, join and two holds of two masters, encryption, departures and back-ends
         assert.equal(cluster.hosts.connections() - before, 11);
         assert.deepEqual(cluster.stack.plan(), []);
+    });
+
+    it("logs in with the key of the configuration if the hosts no longer accept that of the state", () => {
+        const [old, next] = [cluster.hosts.privateKeyFile(), cluster.hosts.privateKeyFile("next")];
+        writeFileSync(join(dirname(old), "authorized"), readFileSync(`${next}.pub`));
+        cluster.configure(
+            cluster.config({ ssh: { port: cluster.hosts.port, privateKeyFile: next } }, ["m1", "m2", "m4"]),
+        );
+        const before = cluster.hosts.connections();
+        cluster.hosts.answer("127.0.0.10", "etcd=none\nready=127.0.0.12:6443\n");
+        assert.match(cluster.stack.recover("m1").output, /127\.0\.0\.12:6443/);
+        assert.equal(cluster.hosts.connections() - before, masters.length + 1);
     });
 
     function answer(...words: string[]): void {
