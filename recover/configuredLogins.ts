@@ -19,13 +19,12 @@ export async function addConfiguredLogins(clusters: ClusterInState[], settings: 
     const { plan, access } = hostsOfStack(settings);
     const endpoints = sshEndpoints(plan);
     for (const host of clusters.flatMap((one) => [one.masters, one.workers, one.loadBalancers, one.etcdHosts].flat())) {
-        const { name, connection: saved } = host;
+        const { name } = host;
+        const saved = host.connection as Connection;
         if (endpoints.get(name)?.host === saved.host) {
             const connection = { ...((await resolved(access.connection(name))) as Connection), hostKey: saved.hostKey };
             const elevation = (await resolved(access.elevation(name))) as Elevation;
-            if (
-                !isDeepStrictEqual([loginsOf(connection), elevation], [loginsOf(saved as Connection), host.elevation])
-            ) {
+            if (!isDeepStrictEqual([loginsOf(connection), elevation], [loginsOf(saved), host.elevation])) {
                 host.configured = { connection, elevation };
             }
         }
