@@ -3,6 +3,7 @@ import type { z } from "zod";
 import { type JsonSchema, schemaAt, variants } from "../schema/jsonSchema";
 import type { Mistake } from "./configError";
 import { dateAdvice, isConvertedDate } from "./dates";
+import { aboutOutput } from "./outputs";
 import { type SettingPath, sayPath, valueAt } from "./settingPath";
 import { inYaml, shown } from "./shownValue";
 import { guessMeant } from "./unknownSetting";
@@ -32,9 +33,7 @@ export function schemaMistakes(issues: Issue[], root: string, input: unknown, sc
             others.push(...mistakesOf(issue, root, input, schema));
         }
     }
-    const words =
-        "is a Pulumi Output, but must be a plain value, because the cluster is planned before any resource is created";
-    return [...[...outputs].map((path) => ({ path, words })), ...others];
+    return [...[...outputs].map((path) => ({ path, words: aboutOutput })), ...others];
 }
 
 function mistakesOf(issue: Issue, root: string, input: unknown, schema: JsonSchema): SchemaMistake[] {

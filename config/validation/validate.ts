@@ -17,6 +17,7 @@ import { initMistakes } from "./initHost";
 import { sayIssue } from "./issueMessages";
 import { loadBalancerMistakes } from "./loadBalancers";
 import { networkMistakes } from "./networks";
+import { outputMistakes } from "./outputs";
 import { packageMistakes } from "./packages";
 import { patchMistakes } from "./patches";
 import { withStandIns } from "./placeholders";
@@ -80,6 +81,7 @@ function jsonSchema(): JsonSchema {
 }
 
 function comparisons(config: CompleteClusterConfig, count: number | undefined): Mistake[] {
+    const outputs = outputMistakes(config);
     return [
         ...masterMistakes(config, count),
         ...hostMistakes(config),
@@ -91,7 +93,7 @@ function comparisons(config: CompleteClusterConfig, count: number | undefined): 
         ...packageMistakes(config),
         ...ownedMistakes(config),
         ...removedSettings(config),
-        ...rejectedValues(config),
+        ...(outputs.length > 0 ? outputs : rejectedValues(config)),
         ...etcdMistakes(config),
         ...fileMistakes(config),
         ...patchMistakes(config),

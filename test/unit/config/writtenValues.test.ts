@@ -73,6 +73,19 @@ describe("values as people write them", () => {
         assert.match(planOf({ kubeadm }).warnings.join(), /put the date in quotes/);
     });
 
+    it("an Output is a mistake also where the schema accepts any value", () => {
+        const secret = pulumi.secret("x");
+        const kubeadm = { kubeletConfiguration: { logging: { format: secret }, providerID: secret } };
+        assert.deepEqual(
+            errorOf({ containerd: { mirrors: [{ password: secret }] }, kubeadm }).mistakes.map(({ path }) => path),
+            [
+                "cluster.containerd.mirrors[0].password",
+                "cluster.kubeadm.kubeletConfiguration.logging.format",
+                "cluster.kubeadm.kubeletConfiguration.providerID",
+            ],
+        );
+    });
+
     it("the advice for the labels 007 and 1.10 has neither 7 nor 1.1", () => {
         const { mistakes } = errorOf(worker({ labels: { agent: 7, release: 1.1 } }));
         assert.equal(mistakes.length, 2);
