@@ -1,3 +1,5 @@
+import { possibleSecrets } from "../config/clusterSecrets";
+import { rememberSecrets } from "../config/validation/secrets";
 import { clearInterruptedRun } from "../toolchain/interruptedRun";
 import { pulumiSync } from "../toolchain/pulumiCommand";
 import { useStack } from "../toolchain/useStack";
@@ -39,9 +41,11 @@ export class StackState {
     async clusters(say: (words: string) => void, exported = this.export("--show-secrets")): Promise<ClusterInState[]> {
         const clusters = clustersInState(exported);
         try {
-            const config: Record<string, { value: string }> = JSON.parse(
+            const config: Record<string, { value: string; objectValue?: unknown; secret?: boolean }> = JSON.parse(
                 this.pulumi(["config", "--json", "--show-secrets"]),
             );
+            const { secret, objectValue } = config["kubeadm-ha:cluster"] ?? {};
+            rememberSecrets(secret ? possibleSecrets(objectValue) : []); // for the message below
             const settings = Object.entries(config).map(([key, { value }]) => [key, value]);
             await addConfiguredLogins(clusters, Object.fromEntries(settings));
         } catch (error) {

@@ -41,6 +41,8 @@ for (const runner of ["command", "plugin"] as const) {
         });
 
         if (runner === "command") {
+            it("change nothing in the next run, which reads the secret records of attempts", () =>
+                assert.deepEqual(cluster.stack.plan(), []));
             return;
         }
 
@@ -59,6 +61,14 @@ for (const runner of ["command", "plugin"] as const) {
             assert.equal(cluster.stack.pulumi(args, `/${mark}4`).status, 0);
             const { output } = cluster.stack.pulumi(["preview", "--diff"]);
             assert.match(output, /etcd-prefix cannot be changed/);
+            assertUnmarked(output);
+        });
+
+        it("are not in what npm run snapshot says about a mistake", () => {
+            const args = ["config", "set", "--secret", "--path", "cluster.proxy.http"];
+            assert.equal(cluster.stack.pulumi(args, `${mark}5`).status, 0);
+            const { output } = cluster.stack.testRestore();
+            assert.match(output, /cluster\.proxy\.http: "\[secret\]" is not a URL/);
             assertUnmarked(output);
         });
     });
