@@ -4,6 +4,7 @@ import { FileError, orFileError } from "../../config/files/fileError";
 import { type KubernetesObject, readManifest } from "../../config/files/readManifest";
 import { readText } from "../../config/files/readText";
 import { ConfigError } from "../../config/validation/configError";
+import { maskedAbout } from "../../config/validation/secrets";
 
 const path = "cluster.network.cni.manifest";
 
@@ -25,7 +26,7 @@ export function networkManifest({ network: { cni } }: ClusterPlan, cluster?: str
     }
     const manifest = orFileError(() => {
         const file = cni.manifest.startsWith("https://") ? download(cni.manifest) : readText(cni.manifest);
-        return { objects: readManifest(file), warning: file.garbled && `${path}: ${file.garbled}` };
+        return { objects: readManifest(file), warning: file.garbled && `${path}: ${maskedAbout(path, file.garbled)}` };
     });
     if (manifest instanceof FileError) {
         throw new ConfigError([{ path, words: manifest.message }], cluster);

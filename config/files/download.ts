@@ -57,7 +57,8 @@ export function download(url: string): FileText {
 
 /** Returns a URL for messages: in quotes, without a login or a query, which may be secret. */
 export function sayUrl(url: string): string {
-    return JSON.stringify(url.replace(/\/\/[^/]*@/, "//***@").replace(/\?.*/, "?***"));
+    // A password may have a slash that is not encoded. But an @ after a host or a port belongs to the path.
+    return JSON.stringify(url.replace(/\/\/([^/:[]*:(?!\d+\/).*|[^/]*)@/, "//***@").replace(/\?.*/, "?***"));
 }
 
 function run(program: string, args: string[], input: string): SpawnSyncReturns<Buffer> {

@@ -18,6 +18,8 @@ const site = createServer({ key, cert }, ({ url }, response) => {
     } else if (url === "/moved" || url === "/plain") {
         const location = url === "/moved" ? "/cni.yaml" : `http://127.0.0.1:${portOf(proxy)}/`;
         response.writeHead(302, { location }).end();
+    } else if (url?.startsWith("/latin1/")) {
+        response.end(Buffer.from(`# Zoë\n${manifestWith("1")}`, "latin1"));
     } else if (url === "/large") {
         response.write(Buffer.alloc(maxBytes, "#"));
         response.end("#");

@@ -5,6 +5,7 @@ import { dirname, join } from "node:path";
 import { networkManifest } from "../../../components/addons/networkManifest";
 import { planCluster } from "../../../config/clusterPlan";
 import type { ClusterConfig } from "../../../config/schema/cluster";
+import { rememberSecrets } from "../../../config/validation/secrets";
 import { smallCluster } from "../../support/configs/examples";
 import { register, registered } from "../../support/engine/register";
 import { makeCertificate } from "../../support/outside/certificate";
@@ -35,6 +36,7 @@ describe("a manifest at a URL", () => {
     after(() => server.stdin.end());
     afterEach(() => {
         process.env = environment;
+        rememberSecrets([]);
     });
 
     const clusterWith = (manifest: string): ClusterConfig => smallCluster({ network: { cni: { manifest } } });
@@ -80,6 +82,23 @@ describe("a manifest at a URL", () => {
                 ({ message }: Error) => message.includes("/gone?***") && !message.includes("hunter2"),
             );
         }
+    });
+
+    it("is named without a password that has a slash, but with an @ in its path", () => {
+        assert.throws(
+            () => valueAt("https://ops:hun/ter2@localhost/x"),
+            /"https:\/\/\[secret\]@localhost\/x" is not a valid/,
+        );
+        assert.throws(() => valueAt(`${site}/cni@v1`), /"https:\/\/localhost:\d+\/cni@v1" cannot be downloaded/);
+    });
+
+    it("is not named in a warning if it is a secret", () => {
+        const url = `${site}/latin1/zq7marked?version=1`;
+        process.env = { PATH: environment.PATH, CURL_HOME: folder, CURL_CA_BUNDLE: ca };
+        rememberSecrets([{ path: "cluster.network.cni.manifest", value: url }]);
+        const warning = networkManifest(planCluster(clusterWith(url)))?.warning ?? "";
+        assert.match(warning, /line 1: is not UTF-8/);
+        assert.doesNotMatch(warning, /zq7marked/);
     });
 
     it("fails before any resource is registered", async () => {
