@@ -1,8 +1,10 @@
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { merge, type Tree } from "../../config/defaults/merge";
-import { writeYaml } from "../../config/files/writeYaml";
+import { unquoted, writeYaml } from "../../config/files/writeYaml";
 import type { NodeConfig } from "../../config/schema/cluster";
+import { kubeletFields, kubeProxyFields } from "../../config/schema/componentFields";
 import { nodeAddress } from "../../config/schema/nodeAddress";
+import { withBooleanWords } from "../../config/validation/booleanWords";
 import { namedPreflightErrors } from "../../config/validation/preflightErrors";
 import { encryptionArguments } from "./encryptionConfiguration";
 import { etcdEndpoints } from "./etcdEndpoints";
@@ -159,12 +161,12 @@ function kubeletConfiguration(plan: ClusterPlan): Tree {
         kind: "KubeletConfiguration",
         cgroupDriver: "systemd",
     };
-    return merge(own, plan.kubeadm.kubeletConfiguration);
+    return withBooleanWords(merge(own, plan.kubeadm.kubeletConfiguration), kubeletFields, unquoted);
 }
 
 function kubeProxyConfiguration(plan: ClusterPlan): Tree {
     const own = { apiVersion: "kubeproxy.config.k8s.io/v1alpha1", kind: "KubeProxyConfiguration" };
-    return merge(own, plan.kubeadm.kubeProxyConfiguration);
+    return withBooleanWords(merge(own, plan.kubeadm.kubeProxyConfiguration), kubeProxyFields, unquoted);
 }
 
 function nodeRegistration(plan: ClusterPlan, host: NodeConfig): Tree {

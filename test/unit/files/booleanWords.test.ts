@@ -1,0 +1,32 @@
+import { strict as assert } from "node:assert";
+import { etcdKubeletConfiguration } from "../../../components/hostFiles/etcdConfiguration";
+import { initConfiguration } from "../../../components/hostFiles/kubeadmConfiguration";
+import { type ClusterPlan, planCluster } from "../../../config/clusterPlan";
+import { smallCluster } from "../../support/configs/examples";
+
+describe("yes and no in the settings of kubelet and kube-proxy", () => {
+    /** Unchecked, as for an adopted cluster. */
+    function planWith(settings: Partial<ClusterPlan["kubeadm"]>): ClusterPlan {
+        const plan = planCluster(smallCluster());
+        return { ...plan, kubeadm: { ...plan.kubeadm, ...settings } };
+    }
+
+    it("stay as they are written where a boolean stands, so that running nodes keep their files", () => {
+        const plan = planWith({
+            kubeletConfiguration: { serializeImagePulls: "no", authentication: { anonymous: { enabled: "Off" } } },
+            kubeProxyConfiguration: { ipvs: { strictARP: "yes" }, featureGates: { SomeGate: "on" } },
+        });
+        const lines = initConfiguration(plan, plan.masters[0]).split(/\n */);
+        for (const line of ["serializeImagePulls: no", "enabled: Off", "strictARP: yes", "SomeGate: on"]) {
+            assert.ok(lines.includes(line), line);
+        }
+        assert.match(etcdKubeletConfiguration(plan), /^serializeImagePulls: no$/m);
+    });
+
+    it("are quoted where text stands", () => {
+        const plan = planWith({
+            kubeletConfiguration: { providerID: "no", registerWithTaints: [{ key: "gpu", value: "yes" }] },
+        });
+        assert.match(initConfiguration(plan, plan.masters[0]), /providerID: "no"\n.*\n.*\n +value: "yes"/);
+    });
+});
