@@ -37,6 +37,7 @@ import { throwWithFixedMessage } from "../pulumi/fixedMessage";
 import { followRename } from "../pulumi/followRename";
 import { hideFields } from "../pulumi/hideFields";
 import { secretIfAny } from "../pulumi/keepSecret";
+import { correctSdkFrames } from "../pulumi/sdkFrames";
 import { commandRunner } from "../ssh/commandRunner";
 import { SshAccess } from "../ssh/sshAccess";
 import { pluginRunner } from "../ssh/stepRunner";
@@ -49,6 +50,9 @@ import { reportProgress } from "./progress";
 import { chooseRunner, commandRunnerWarnings } from "./runnerChoice";
 import { checkState } from "./stateCheck";
 import { batchSize, upgradeOrder } from "./upgradeOrder";
+
+// On loading, because a program may fail before it constructs a cluster.
+correctSdkFrames();
 
 export interface KubeadmClusterArgs extends ClusterConfig, SshSecrets {
     /** Key of the client certificate for a user-provided etcd (`etcd.topology: existing`), a secret: PEM. */
