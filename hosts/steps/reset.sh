@@ -17,6 +17,18 @@ stop_etcd() {
   remove_control_plane_pods
 }
 
+# A worker joins without waiting for the upgrades of others, so a failed run may have ended before it created the resource
+# that makes this worker leave. Then that resource's hold has never run.
+delete_node_that_cannot_leave() {
+  read_hold leave
+  [ "$hold_state" = unknown ] && has_marker && [ -s "$kubelet_kubeconfig" ] || return 0
+  . /etc/kubeadm-ha/host.conf
+  [ "$ROLE" = worker ] || return 0
+  run systemctl stop kubelet || true
+  run kubectl --kubeconfig "$kubelet_kubeconfig" --request-timeout=10s delete node "$NODE_NAME" --ignore-not-found --wait=false \
+    || say "could not delete its Node. If the cluster stays, run 'kubectl delete node $NODE_NAME'"
+}
+
 # The state of an earlier version has no cluster id, but has the cluster's CA.
 if [[ ${STEP_FIRST_LINE:-} == '#file '* ]] && receive_file && is_of_other_cluster; then
   say "now belongs to another cluster, and is left unchanged"
@@ -27,6 +39,7 @@ if is_foreign; then
   say "is a node that this program has neither created nor adopted, and stays in its cluster"
 else
   say "is reset"
+  delete_node_that_cannot_leave
   if has_data_to_retain; then stop_etcd; fi
   # A host that leaves a cluster has left etcd already (step leave). If the whole cluster is deleted, members must not
   # wait for one another: kubeadm would need a quorum that no longer exists.

@@ -61,6 +61,40 @@ describe("holds", function () {
     });
 });
 
+describe("reset of a worker that has not left", function () {
+    this.timeout(120_000);
+
+    const releaseReset = withArgs(guarded("w1", "release"), "w1", "reset");
+
+    for (const joined of [false, true]) {
+        it(`deletes its Node if Pulumi never had its departure, after a ${joined ? "finished" : "failed"} join`, async () => {
+            const cluster = await oneMaster();
+            const [step] = onStacked("w1", "join");
+            await (joined ? cluster.run(step) : cluster.interrupt(step, /\|mark_joined\|/));
+            assert.deepEqual(cluster.nodes, ["m1", "w1"]);
+            await cluster.run(releaseReset, ...guarded("w1", "reset"));
+            assertConsistsOf(cluster, ["m1"], ["m1"]);
+            assertWiped(cluster, "w1");
+        });
+    }
+
+    it("is not stopped by a cluster that does not answer", async () => {
+        const cluster = await oneMaster();
+        await cluster.run(...onStacked("w1", "join"));
+        cluster.switchOff("m1");
+        await cluster.run(releaseReset, ...guarded("w1", "reset"));
+        assertWiped(cluster, "w1");
+    });
+
+    it("keeps its Node in a destroy, which can be undone", async () => {
+        const cluster = await oneMaster();
+        await cluster.run(...forBoth("w1", "hold"), ...onStacked("w1", "join"));
+        await cluster.run(releaseReset, ...guarded("w1", "reset"));
+        assertWiped(cluster, "w1");
+        assert.deepEqual(cluster.nodes, ["m1", "w1"]);
+    });
+});
+
 const snapshot = "var/lib/kubeadm-ha/snapshots/one.db";
 const withSnapshot = situation(oneMaster, (cluster) => cluster.shell("m1", `install -D /etc/machine-id /${snapshot}`));
 const destroyed = afterSteps(withSnapshot, onStacked("m1", "reset"));
