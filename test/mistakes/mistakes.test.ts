@@ -166,10 +166,10 @@ describe(`mistakes in Pulumi commands, with the engine, the hosts' guards and ru
         fails(/protect: true/, "destroy");
         fails(/protect: true/, "destroy", "--continue-on-error");
         fails(/protect: true/, "destroy", "--exclude-protected");
-        assert.match(
-            cluster.stack.pulumi(["destroy", "--yes", "--non-interactive"]).output,
-            /protected.*preview failed/s,
-        );
+        // The engine prints the errors of different resources in random order.
+        const { output } = cluster.stack.pulumi(["destroy", "--yes", "--non-interactive"]);
+        assert.match(output, /because it is protected/);
+        assert.match(output, /preview failed/);
         assert.deepEqual(undone(), ["", "", "", "leave reset", ""]);
         configure({ workers: [] });
         succeeds("up");
@@ -185,7 +185,7 @@ describe(`mistakes in Pulumi commands, with the engine, the hosts' guards and ru
 
     it("resets the other hosts with 'destroy --continue-on-error' if one fails", () => {
         hosts[3].write("scripts/step", "exit 1");
-        fails(/127\.0\.0\.21/, "destroy", "--continue-on-error");
+        fails(/\(slip-w1-[a-z-]+\):\n +error/, "destroy", "--continue-on-error");
         assert.deepEqual(undone().slice(2), ["reset", "", "reset"]);
     });
 
