@@ -103,11 +103,15 @@ export class EtcdMember extends pulumi.ComponentResource {
         const file = { ...listFile("etcd-peers", endpoints), path: "/var/lib/kubeadm-ha/etcd-peers" };
         const { cluster, host, pki } = this.args;
         const files = pki.clusterFile.apply((clusterFile) => [clusterFile, file]);
-        return this.host.stepOnce(`${cluster}-${host.name}-join-etcd`, "join-etcd", files, {
+        const joined = this.host.stepOnce(`${cluster}-${host.name}-join-etcd`, "join-etcd", files, {
             parent: this,
             dependsOn: after,
             joins: true,
         });
+        if (host.reset) {
+            this.host.checkJoin(joined, this.prepared, this);
+        }
+        return joined;
     }
 
     /**

@@ -195,6 +195,9 @@ export abstract class ClusterNode extends NodeComponent {
             dependsOn: [this.prepared, ...after],
             joins: true,
         });
+        if (host.reset) {
+            this.host.checkJoin(joined, this.prepared, this);
+        }
         if (host.drained) {
             this.host.step("drain", this.withIdentity(), {
                 ...this.optionsOf("drain"),

@@ -159,6 +159,19 @@ export class Host {
         return this.command(resource, { ...this.commandsOnce(step, files), ...update }, opts);
     }
 
+    /**
+     * Checks the join after each run of `prepare`, for a host with `reset: true`. If that wipes a host whose join is in the
+     * state, Pulumi does not run the join again.
+     */
+    checkJoin(joined: HostStep, prepared: HostStep, parent: pulumi.Resource): void {
+        const files = pulumi
+            .all([joined.urn, prepared.stdout])
+            .apply(([urn, report]) => [
+                listFile("join-resource", [urn.slice(urn.lastIndexOf("::") + 2), report ?? ""]),
+            ]);
+        this.step("check-join", files, { parent, dependsOn: joined });
+    }
+
     /** Arguments of a step that runs once, for a resource outside this class (components/nodes/initHost.ts). */
     argsOnce(step: string, files: pulumi.Input<DeliveredFile[]>): HostStepArgs {
         return this.complete(this.commandsOnce(step, files));

@@ -11,6 +11,7 @@ const installed = "/usr/local/lib/kubeadm-ha";
 
 /** Steps that run on a worker. Its host may have been a master of another cluster. */
 const workerSteps = [
+    "check-join",
     "delete-retained",
     "drain",
     "hold",

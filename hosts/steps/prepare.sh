@@ -160,3 +160,4 @@ if [ ! -d "$staged" ]; then
 fi
 if [ "$ROLE" = master ]; then run systemctl start kubeadm-ha-shutdown; fi
 say "is prepared for Kubernetes $KUBERNETES_VERSION"
+if [ "$RESET" = yes ]; then echo "prepared=$(date +%s)"; fi # makes the step check-join run again

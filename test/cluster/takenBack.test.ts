@@ -54,6 +54,19 @@ describe("hosts that differ from Pulumi's state @long", function () {
         assert.deepEqual(cluster.stack.plan(), []);
     });
 
+    it("are not left outside the cluster silently if 'reset: true' wipes them", async () => {
+        await cluster.lab.ssh("w1", "systemctl stop kubelet");
+        cluster.kubectl("delete", "node", "w1");
+        declare(["m1", "m2"], { reset: true });
+        const { status, output } = cluster.stack.up();
+        assert.notEqual(status, 0, output);
+        const advice = /let it join again: pulumi up (--replace) '(.+)'/.exec(output);
+        assert.ok(advice, output);
+        cluster.stack.upOrThrow(...advice.slice(1));
+        await cluster.consistsOf(["m1", "m2"], ["w1"]);
+        assert.deepEqual(cluster.stack.plan(), []);
+    });
+
     function declare(masters: string[], changes: Partial<NonNullable<ClusterConfig["workers"]>[number]> = {}) {
         const { workers = [], ...rest } = cluster.config(masters, ["w1"]);
         cluster.stack.configure({ cluster: { ...rest, workers: [{ ...workers[0], ...changes }] } });

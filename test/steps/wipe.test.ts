@@ -88,6 +88,26 @@ describe("a lost host that is back, and whose wipe was killed", () => {
     }
 });
 
+describe("check-join", () => {
+    it("names the join that must run again after a wipe, and passes after that", async () => {
+        const cluster = await stackedCluster();
+        await cluster.run(...withReset("w1", "check-join"));
+        cluster.switchOff("w1");
+        cluster.shell("m1", "kubectl --kubeconfig /etc/kubernetes/admin.conf delete node w1");
+        assert.match((await cluster.attempt(withReset("w1", "prepare")[0])).stdout, /^prepared=\d+$/m);
+        await assertRefused(cluster, withReset("w1", "check-join"), /pulumi up --replace '\*\*::ours-w1-join'/);
+        await cluster.run(...withReset("w1", "join", "check-join"));
+    });
+
+    it("passes on a member of an external etcd", async () => {
+        const cluster = await threeMembers();
+        const { status, stderr } = await cluster.attempt(
+            stepsOf(external({ hosts: { e2: reset } }))("e2", "check-join")[0],
+        );
+        assert.equal(status, 0, stderr);
+    });
+});
+
 describe("a host is not wiped", () => {
     it("without 'reset: true'", async () => {
         const cluster = await oneMaster();

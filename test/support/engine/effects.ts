@@ -39,6 +39,9 @@ export async function effectsOf(config: ClusterConfig): Promise<Effects> {
     for (const { type, name, inputs: marked, dependencies, protect } of resources) {
         const inputs = revealed(marked) as Registered["inputs"];
         effects.inputs[`${type} ${name}`] = inputs;
+        if (name.endsWith("-check-join")) {
+            continue; // it changes nothing on a host
+        }
         if (type === hostStepType && inputs.update && !inputs.once) {
             const files = filesIn(inputs.stdin).map(({ path, content }) => ({
                 path,

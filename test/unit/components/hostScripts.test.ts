@@ -40,6 +40,7 @@ describe("scripts for a host", () => {
         assert.deepEqual(
             steps,
             [
+                "check-join",
                 "delete-retained",
                 "drain",
                 "hold",
