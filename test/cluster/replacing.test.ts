@@ -55,8 +55,11 @@ describe("replacing masters @long", function () {
             /m4.*: step prepare failed: this host belongs to a cluster that kubeadm-ha did not create/,
         );
         cluster.declare(five, { m4: { reset: true } });
-        cluster.stack.upOrThrow();
+        // On a node of another cluster, nothing tells the files of other programs from that cluster's.
+        assert.match(cluster.stack.upOrThrow().output, /m4: removes these files, with a backup in .*87-podman/);
         await cluster.consistsOf(five, workers);
+        const { stdout } = await cluster.lab.ssh("m4", "tar -xOPf /var/lib/kubeadm-ha/removed-files.tar");
+        assert.equal(stdout, "precious\n");
     });
 
     it("refuses a different host under the name of an existing node", async () => {
@@ -141,5 +144,6 @@ describe("replacing masters @long", function () {
         }
     });
 
-    it("keeps files of other programs: etcd data, networks and static pods", () => cluster.hasFilesOfOthers());
+    it("keeps files of other programs: etcd data, networks and static pods", () =>
+        cluster.hasFilesOfOthers(["m1", "w2"]));
 });

@@ -27,8 +27,9 @@ export class ScalingCluster extends LabCluster {
         await this.consistsOf(masters, workerNames);
     }
 
-    async hasFilesOfOthers(): Promise<void> {
-        for (const [name, files] of Object.entries(ofOthers)) {
+    async hasFilesOfOthers(names = Object.keys(ofOthers)): Promise<void> {
+        for (const name of names) {
+            const files = ofOthers[name];
             const { stdout } = await this.lab.ssh(name, `cat ${files.join(" ")}`);
             assert.equal(stdout, "precious\n".repeat(files.length), name);
         }
