@@ -1,10 +1,12 @@
 import type { z } from "zod";
+import { kubernetesScalar } from "../files/kubernetesScalar";
 import { factsOf } from "../kubernetesReleases/releaseFacts";
 import type { CompleteClusterConfig } from "../schema/cluster";
 import { kubeletFields, kubeProxyFields } from "../schema/componentFields";
 import { kubeadmValues, kubeletValues, kubeProxyValues } from "../schema/componentValues";
 import { jsonSchemaOf } from "../schema/jsonSchema";
 import { minorOf } from "../schema/kubernetesVersions";
+import { withBooleanWords } from "./booleanWords";
 import type { Mistake } from "./configError";
 import { sayIssue } from "./issueMessages";
 import { kubeletConflicts } from "./kubeletConflicts";
@@ -29,7 +31,8 @@ export function rejectedValues(config: CompleteClusterConfig): Mistake[] {
 }
 
 function ofKubelet({ kubeadm, masters, workers }: CompleteClusterConfig): Mistake[] {
-    const [root, settings] = ["cluster.kubeadm.kubeletConfiguration", kubeadm.kubeletConfiguration];
+    const root = "cluster.kubeadm.kubeletConfiguration";
+    const settings = withBooleanWords(kubeadm.kubeletConfiguration, kubeletFields, kubernetesScalar);
     const unreadable = refusedBy(kubeletFields, root, settings);
     const isOverridden = mayOverride(kubeadm) || [...masters, ...workers].every((node) => mayOverride(node.kubeadm));
     return unreadable.length > 0 || isOverridden
@@ -50,7 +53,8 @@ function mayOverride({ patches, nodeRegistration: { kubeletExtraArgs = [] } }: O
 }
 
 function ofKubeProxy({ kubeadm }: CompleteClusterConfig): Mistake[] {
-    const [root, settings] = ["cluster.kubeadm.kubeProxyConfiguration", kubeadm.kubeProxyConfiguration];
+    const root = "cluster.kubeadm.kubeProxyConfiguration";
+    const settings = withBooleanWords(kubeadm.kubeProxyConfiguration, kubeProxyFields, kubernetesScalar);
     const unreadable = refusedBy(kubeProxyFields, root, settings);
     const isUnused =
         kubeadm.clusterConfiguration.proxy?.disabled ||

@@ -23,6 +23,20 @@ describe("yes and no in the settings of kubelet and kube-proxy", () => {
         assert.match(etcdKubeletConfiguration(plan), /^serializeImagePulls: no$/m);
     });
 
+    it("are checked as the booleans that kubeadm reads", () => {
+        const planned = (serializeImagePulls: string): ClusterPlan =>
+            planCluster(
+                smallCluster({
+                    kubeadm: {
+                        kubeletConfiguration: { serializeImagePulls, maxParallelImagePulls: 5 },
+                        kubeProxyConfiguration: { ipvs: { strictARP: "yes" } },
+                    },
+                }),
+            );
+        assert.equal(planned("no").kubeadm.kubeletConfiguration.serializeImagePulls, "no");
+        assert.throws(() => planned("yes"), /1 mistake.*\n.*but serializeImagePulls is true/);
+    });
+
     it("are quoted where text stands", () => {
         const plan = planWith({
             kubeletConfiguration: { providerID: "no", registerWithTaints: [{ key: "gpu", value: "yes" }] },
