@@ -59,8 +59,10 @@ mend_manifests() {
 
 # Prints the names of the control-plane components that have an exited container.
 ill_components() {
-  crictl ps --all --state exited --output json --label io.kubernetes.pod.namespace=kube-system 2>>"$STEP_LOG" \
-    | sed -n 's/^ *"name": "\(kube-apiserver\|kube-controller-manager\|kube-scheduler\|etcd\)",\?$/\1/p' | sort -u || true
+  local component
+  for component in etcd kube-apiserver kube-controller-manager kube-scheduler; do
+    [ -z "$(crictl ps --state exited --label io.kubernetes.pod.namespace=kube-system --name "^$component\$" --quiet 2>>"$STEP_LOG")" ] || echo "$component"
+  done
 }
 
 # words_of COMPONENTS: prints the last lines that their containers have logged.
