@@ -16,6 +16,9 @@ const mask = "[secret]";
 /** "USER:PASSWORD@" at the start of a URL, with or without its scheme; but not the tag and digest of an image. */
 const credentials = /^(\s*\w+:\/\/|(?!\s*\w+:\/\/))[^\s:/]+:(?! |\d+\/).*@(?!sha256:)/;
 
+/** What follows "?" in a URL, where servers expect tokens. */
+const query = /^(https?:\/\/[^?]*\?).+/;
+
 let secrets: Secret[] = [];
 
 /** Replaces the remembered secrets. */
@@ -42,7 +45,9 @@ export function maskedValue(value: unknown): unknown {
             return mask;
         }
         // Unlike in a message, the end of the value is known. So a password may have any character.
-        return typeof one === "string" ? masked(one.replace(credentials, `$1${mask}@`)) : one;
+        return typeof one === "string"
+            ? masked(one.replace(credentials, `$1${mask}@`).replace(query, `$1${mask}`))
+            : one;
     };
     return JSON.parse(JSON.stringify(value, replacer) ?? "null");
 }
@@ -60,9 +65,10 @@ export function maskedAbout(path: string, text: string): string {
     const parts = secrets
         .filter((secret) => isAtOrBelow(secret.path, path) || isAtOrBelow(path, secret.path))
         .flatMap(({ value }) => [...value.split(/\s*\n\s*/), ...value.split(/[^\p{L}\p{N}]+/u)]);
+    // Without its quotes, a short part would match the message's own words.
     return without(
         masked(text),
-        parts.filter(({ length }) => length >= 8),
+        parts.filter(Boolean).map((part) => (part.length >= 8 ? part : `"${part}"`)),
     );
 }
 

@@ -105,6 +105,20 @@ describe("secrets in the setting cluster", () => {
         assert.deepEqual(told, []);
     });
 
+    it("are in no error that quotes a short part of them", () => {
+        const value = "zq7a: 1\nzq7a: 2\n";
+        rememberSecrets([{ path: sayPath("cluster", ["kubeadm", "patches", "etcd.yaml"]), value }]);
+        const words = said({ ...base, kubeadm: { patches: { "etcd.yaml": value } } });
+        assert.match(words, /repeats the key/);
+        assert.doesNotMatch(words, /zq7/);
+    });
+
+    it("are not listed if they are in the query of a URL", () => {
+        const words = said({ ...base, network: { cni: { manifest: `https://example.com/cni.yaml?token=${mark}` } } });
+        assert.match(words, /example\.com\/cni\.yaml/);
+        assert.doesNotMatch(words, isMarked);
+    });
+
     it("are in no plain input of a resource, whichever setting has one", async () => {
         // A cluster takes long to register, so each has as many secrets as fit together.
         const clusters = new Map<object, { config: unknown; secrets: Secret[] }>();
