@@ -106,7 +106,7 @@ export function titlesOf(parts: Stage[]): string {
 }
 
 /** Programs that ordinary Linux machines have. The tests do not install them. */
-const basicPrograms = ["bash", "curl", "flock", "git", "openssl", "ssh-keygen", "tar"];
+const basicPrograms = ["bash", "curl", "flock", "git", "openssl", "ssh", "ssh-add", "ssh-agent", "ssh-keygen", "tar"];
 
 /** Installs and builds what these stages need, and nothing else. */
 export async function provideFor(parts: Part[]): Promise<void> {
