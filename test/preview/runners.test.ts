@@ -56,7 +56,7 @@ for (const runner of ["command", "plugin"]) {
             assert.deepEqual(up().m2, ["leave", "reset"]);
         });
 
-        // Its join does not wait for the resource that makes it leave (docs/tested.md).
+        // Its join does not wait for the resource that makes it leave. Without that, hosts/steps/reset.sh deletes its Node.
         it("resets a worker whose join has failed", () => {
             configure({}, ["w1", "w2"]);
             failsAt("w2", "join");
