@@ -197,7 +197,8 @@ function balancerProblems({ backends, down, forwards }: LoadBalancerStatus): Fin
 }
 
 /** Only a host that is off may be lost: `lost: true` removes its etcd member. */
-function adviceFor(silence: string, { node }: HostStatus): string {
+function adviceFor(reason: string, { node }: HostStatus): string {
+    const [silence] = reason.split(" (the host said: "); // a banner can have any words
     if (/waiting for handshake|timed out during banner exchange|did not finish/.test(silence)) {
         return "it accepts connections, but is slow: look at its load, disk and network, then run this again";
     }

@@ -88,6 +88,7 @@ describe("status of a cluster", () => {
             "Connection timed out during banner exchange",
             "the command did not finish within 15 s",
             "connect ECONNREFUSED 192.0.2.13:22",
+            "All configured authentication methods failed (the host said: Idle sessions are timed out)",
         ];
         assert.deepEqual(
             [...off, ...on].filter((silence) => advisesLost(silence)),
