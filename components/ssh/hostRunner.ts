@@ -1,8 +1,9 @@
 import { setMaxListeners } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { Client } from "ssh2";
 import { adviceOn, loginSeconds, RefusedLogin } from "./loginFailure";
 import { UnusableKey } from "./loginKey";
-import { needsOpenSsh, startWithOpenSsh } from "./openSsh";
+import { mayWorkWithoutOpenSsh, needsOpenSsh, startWithOpenSsh } from "./openSsh";
 import {
     CommandFailed,
     type Connection,
@@ -43,6 +44,8 @@ export interface RunListener extends Listener {
 export class HostRunner {
     private readonly ssh: SshClient;
     private readonly cancelling = new AbortController();
+    /** Connections that have worked only with the SSH library. So a host refuses OpenSSH's client once, not in each step. */
+    private readonly ofLibrary = new Set<string>();
 
     constructor(private readonly patience: Patience = { connect: 10, login: loginSeconds }) {
         this.ssh = new SshClient(patience);
@@ -79,12 +82,34 @@ export class HostRunner {
     }
 
     private async start(to: Connection, command: string, stdin: string, listener: Listener): Promise<Started> {
-        const client = needsOpenSsh(to) ? undefined : await this.ssh.connect(to).catch(unlessOfAlgorithms);
-        if (!client) {
-            return startWithOpenSsh(to, command, stdin, listener, this.cancelling.signal, this.patience);
+        const { signal } = this.cancelling;
+        const withOpenSsh = () => startWithOpenSsh(to, command, stdin, listener, signal, this.patience);
+        const withLibrary = (client: Client): Started => {
+            signal.throwIfAborted();
+            return { ended: execute(client, command, stdin, listener), disconnect: () => client.destroy() };
+        };
+        if (needsOpenSsh(to) && !this.ofLibrary.has(JSON.stringify(to))) {
+            return withOpenSsh().catch(async (error) => withLibrary(await this.connectInstead(to, error)));
         }
-        this.cancelling.signal.throwIfAborted();
-        return { ended: execute(client, command, stdin, listener), disconnect: () => client.destroy() };
+        const client = await this.ssh.connect(to).catch(unlessOfAlgorithms);
+        return client ? withLibrary(client) : withOpenSsh();
+    }
+
+    /** Tries the SSH library after OpenSSH's client has failed. @throws that failure, if the library does no better */
+    private async connectInstead(to: Connection, failure: Error): Promise<Client> {
+        if (this.cancelling.signal.aborted || !mayWorkWithoutOpenSsh(to, failure)) {
+            throw failure;
+        }
+        try {
+            const client = await this.ssh.connect(to);
+            this.ofLibrary.add(JSON.stringify(to));
+            return client;
+        } catch (error) {
+            if (!(error instanceof RefusedLogin)) {
+                throw failure instanceof RefusedLogin ? failure : error;
+            }
+            throw Object.assign(new RefusedLogin(failure.message), { logins: failure instanceof RefusedLogin ? 2 : 1 });
+        }
     }
 
     /** Tries again as often as `dialErrorLimit` allows. */
@@ -99,8 +124,8 @@ export class HostRunner {
             } catch (error) {
                 const reason = reasonOf(error);
                 const isRefused = error instanceof RefusedLogin;
-                refused += isRefused ? 1 : 0;
-                if (error instanceof UnusableKey || signal.aborted || failures > limit || refused === refusedLogins) {
+                refused += isRefused ? error.logins : 0;
+                if (error instanceof UnusableKey || signal.aborted || failures > limit || refused >= refusedLogins) {
                     const attempts = failures > 1 ? ` in ${failures} attempts` : "";
                     throw new NotReached(`${host} was not reached${attempts}: ${reason}${adviceOn(reason)}`, {
                         cause: error,

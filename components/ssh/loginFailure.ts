@@ -2,7 +2,10 @@
 export const loginSeconds = 30;
 
 /** A login that has failed after the key exchange. The host counts that as a failed login, whatever it says. */
-export class RefusedLogin extends Error {}
+export class RefusedLogin extends Error {
+    /** Number of logins that the host has refused in this attempt. */
+    logins = 1;
+}
 
 /** The last lines of what a host or `ssh` has said, in one line. */
 export function lastWords(text: string): string {

@@ -10,6 +10,9 @@ import { begun, certificatesInAgent, OpenSshFiles } from "./openSshFiles";
 import { isCertificate, keysOfAgent, startAgent } from "./sshAgent";
 import { CommandFailed, Lines, type Listener, type Patience, type Started, within } from "./sshClient";
 
+/** ssh logs this line before it sends a command. */
+const authenticated = /^Authenticated to .*/m;
+
 /** Whether only OpenSSH's client can log in. The SSH library has neither certificates nor hardware keys. */
 export function needsOpenSsh(to: Connection): boolean {
     return hopsOf(to).some((hop) => {
@@ -20,6 +23,20 @@ export function needsOpenSsh(to: Connection): boolean {
             ? certificatesInAgent(hop).length > 0
             : keysOfAgent(agentOf(hop)).some((key) => isCertificate(key) || key.type.startsWith("sk-"));
     });
+}
+
+/**
+ * Whether the SSH library may log in where OpenSSH's client has failed with a `privateKey`. A certificate does not have to
+ * be needed, and only the library offers the keys of the user's agent after that key.
+ */
+export function mayWorkWithoutOpenSsh(to: Connection, error: Error): boolean {
+    const hops = hopsOf(to);
+    if (hops.some(({ openSsh, hostKey = "" }) => openSsh?.identityFiles || isAuthorities(hostKey))) {
+        return false;
+    }
+    return error instanceof RefusedLogin
+        ? hops.some((hop) => hop.privateKey && keysOfAgent(agentOf(hop)).length > 0)
+        : /spawn ssh\S* ENOENT/.test(error.message);
 }
 
 /**
@@ -49,17 +66,23 @@ export async function startWithOpenSsh(
             }
         }
         cancelled.throwIfAborted();
-        const { loggedIn, ended, disconnect, greeting } = run(files, command, stdin, listener);
+        const { loggedIn, ended, exited, disconnect, greeting } = run(files, command, stdin, listener);
         cancelled.addEventListener("abort", disconnect);
         try {
             await within(patience.login * hops.length, "the login did not finish", loggedIn);
         } catch (error) {
             disconnect();
-            throw failureOf(hops, files, (error as Error).message, greeting());
+            await exited;
+            // The login may have ended at the last moment. Then the command may have begun, and must not be tried again.
+            if (!authenticated.test(files.logOf(0))) {
+                throw failureOf(hops, files, (error as Error).message, greeting());
+            }
         } finally {
             cancelled.removeEventListener("abort", disconnect);
         }
-        return { ended: ended.finally(remove), disconnect };
+        const removed = ended.finally(remove);
+        removed.catch(() => {}); // in a cancelled run, nobody waits for it
+        return { ended: removed, disconnect };
     } catch (error) {
         remove();
         throw error;
@@ -109,7 +132,8 @@ function run(files: OpenSshFiles, command: string, stdin: string, listener: List
         });
     });
     ended.catch(() => {}); // without a login, nobody waits for it
-    return { loggedIn, ended, disconnect: () => void ssh.kill(), greeting: () => greeting };
+    const exited = new Promise((resolve) => ssh.on("exit", resolve).on("error", resolve));
+    return { loggedIn, ended, exited, disconnect: () => void ssh.kill(), greeting: () => greeting };
 }
 
 /** If a bastion fails, the hops behind it only find their connection closed. So the first complaint on the way counts. */
@@ -118,14 +142,15 @@ function failureOf(hops: Connection[], files: OpenSshFiles, otherwise: string, g
     const index = logs.map((log) => complaintsIn(log) !== "").lastIndexOf(true);
     const where = index > 0 ? `the bastion ${hops[index].host}: ` : "";
     const reason = withGreeting(index < 0 ? otherwise : where + complaintsIn(logs[index]), greeting);
-    const isRefused = logs.some((log) => log.includes("SSH2_MSG_NEWKEYS received") && !/^Authenticated to /m.test(log));
+    const isRefused = logs.some((log) => log.includes("SSH2_MSG_NEWKEYS received") && !authenticated.test(log));
     return isRefused ? new RefusedLogin(reason) : new Error(reason);
 }
 
-/** Leaves out the progress, and the advice on our temporary known_hosts file. */
+/** Leaves out the progress, the advice on our temporary known_hosts file, and all that has not prevented the login. */
 function complaintsIn(log: string): string {
     const noise =
-        /^(debug\d:|OpenSSH_|Authenticated to |Transferred: |Bytes per second|Killed by|Add correct|Offending| {2})/;
-    const lines = log.split("\n").filter((line) => !noise.test(line) && !line.startsWith("Please contact"));
+        /^(debug\d:|OpenSSH_|no such identity|Transferred: |Bytes per second|Killed by|Add correct|Offending| {2})/;
+    const rest = log.split(authenticated).at(-1) as string;
+    const lines = rest.split("\n").filter((line) => !noise.test(line) && !line.startsWith("Please contact"));
     return lastWords(lines.join("\n"));
 }

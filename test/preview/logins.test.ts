@@ -1,10 +1,10 @@
 import { strict as assert } from "node:assert";
 import { once } from "node:events";
-import { cpSync, rmSync } from "node:fs";
+import { chmodSync, cpSync, existsSync, rmSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { resolved } from "../../components/pulumi/resolved";
 import type { Connection } from "../../components/ssh/connection";
-import { HostRunner } from "../../components/ssh/hostRunner";
+import { HostRunner, NotReached } from "../../components/ssh/hostRunner";
 import { SshAccess } from "../../components/ssh/sshAccess";
 import { planCluster } from "../../config/clusterPlan";
 import type { ClusterConfig } from "../../config/schema/cluster";
@@ -240,18 +240,75 @@ Host *\nHostName ${host}\nIdentityFile ~/${key}`);
         });
     }
 
-    it("end after four refusals of a full agent", async () => {
-        await keys.useAgent(...others, "id");
-        const to = { ...(await withKey(undefined)), dialErrorLimit: 4 };
-        // The pause after a refusal is long. Only it is shortened.
+    /** The pause after a refusal is long. Only it is shortened. */
+    async function outcomeOfRetries(to: Connection): Promise<string> {
         const timers = require("node:timers/promises");
         const { setTimeout } = timers;
         timers.setTimeout = async () => {};
         try {
-            assert.match(await outcome(to), /in 4 attempts: Too many authentication failures/);
+            return await outcome({ ...to, dialErrorLimit: 4 });
         } finally {
             timers.setTimeout = setTimeout;
         }
+    }
+
+    it("end after four refusals of a full agent", async () => {
+        await keys.useAgent(...others, "id");
+        const said = await outcomeOfRetries(await withKey(undefined));
+        assert.match(said, /in 4 attempts: Too many authentication failures/);
+    });
+
+    describe("with a certificate that the host does not know", () => {
+        before(() => {
+            keys.key("foreign");
+            keys.sign("foreign", "k1", "-n", "root");
+        });
+
+        it("go on to the keys of the agent, and begin with those the next time", async () => {
+            await keys.useAgent("id");
+            const own = await start();
+            const [to, runner] = [await withKey("foreign", { port: own.port }), new HostRunner()];
+            assert.deepEqual([await outcome(to, runner), await outcome(to, runner)], ["hello", "hello"]);
+            assert.equal(own.logged("Connection closed by authenticating user"), 1);
+        });
+
+        it("end after four refusals in all", async () => {
+            await keys.useAgent("k2");
+            assert.match(await outcomeOfRetries(await withKey("foreign")), /in 2 attempts: .*Permission denied/);
+        });
+
+        it("use the key alone on a machine without OpenSSH", async () => {
+            keys.sign("id", "k1", "-n", "root");
+            const to = await withKey("id");
+            const { PATH } = process.env;
+            process.env.PATH = keys.folder;
+            try {
+                assert.equal(await outcome(to), "hello");
+            } finally {
+                process.env.PATH = PATH;
+                rmSync(keys.path("id-cert.pub"));
+            }
+        });
+
+        it("do not blame a bastion for key files that ssh has looked for", async () => {
+            const jump = await start();
+            const to = await withKey("foreign", { bastion: { host, port: jump.port } });
+            const openSsh = { identityFiles: [keys.path("absent"), keys.path("id")] };
+            const said = await outcome({ ...to, proxy: { ...to.proxy, openSsh } as Connection["proxy"] });
+            assert.match(said, /was not reached: root@\S+ Permission denied/);
+        });
+    });
+
+    it("do not start a command again that has begun just as the time for the login was over", async () => {
+        await keys.useAgent("signed");
+        const [to, mark] = [await withKey(undefined), keys.path("begun")];
+        const result = new HostRunner({ connect: 30, login: 0.001 }).run(to, `touch ${mark}`, "");
+        // A busy process hears its timer before it hears ssh.
+        for (let waits = 0; waits < 1_000 && !existsSync(mark); waits++) {
+            Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50);
+        }
+        assert.ok(existsSync(mark));
+        assert.ok(!((await result.catch((error) => error)) instanceof NotReached));
     });
 
     it("show why sshd turns a connection away", async () => {
