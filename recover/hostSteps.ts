@@ -3,7 +3,7 @@ import { resolved } from "../components/pulumi/resolved";
 import { HostRunner, NotReached } from "../components/ssh/hostRunner";
 import { allScripts, hostScripts, unpackAndRun } from "../components/ssh/hostScripts";
 import { loginSeconds } from "../components/ssh/loginFailure";
-import type { Connection } from "../components/ssh/sshClient";
+import { CommandFailed, type Connection } from "../components/ssh/sshClient";
 import { asRoot, stdinFor } from "../components/ssh/sudo";
 import type { HostInState } from "./clusterInState";
 
@@ -61,7 +61,7 @@ export async function runCommands(
         };
         try {
             const stdout = await runWith(configured ?? saved).catch((error) => {
-                if (!configured || !(error instanceof NotReached)) {
+                if (!configured || !hasNotBegun(error)) {
                     throw error;
                 }
                 say(`${error.message}. Tries the login of the last 'pulumi up'.`);
@@ -75,6 +75,12 @@ export async function runCommands(
     const outcomes = new Map(await Promise.all(commands.map(run)));
     await runner.close();
     return outcomes;
+}
+
+/** Only sudo's refusals count. After its warnings, it runs the command. */
+function hasNotBegun(error: Error): boolean {
+    const refusal = /^sudo: (a password is required|\d+ incorrect password attempts?)$|may not run sudo on /;
+    return error instanceof NotReached || (error instanceof CommandFailed && refusal.test(error.message));
 }
 
 /** @throws Error if the step has failed on a host */

@@ -357,5 +357,24 @@ Host *\nHostName ${host}\nIdentityFile ~/${key}`);
                 ["hello", "hello"],
             );
         });
+
+        it("let commands use the state's login if sudo refuses that of the configuration, but run nothing twice", async () => {
+            const { port } = await start(`SetEnv SHLVL=1 PATH=${keys.folder}:/usr/bin:/bin`);
+            const connection = await withKey("id", { port });
+            const ifSudoSays = async (words: string) => {
+                chmodSync(keys.file("sudo", `#!/bin/sh\necho '${words}' >&2; exit 1\n`), 0o700);
+                const configured = { connection, elevation: { how: "passwordless" as const } };
+                const saved = { name: "m1", connection, elevation: { how: "root" as const } };
+                const [one] = (
+                    await runCommands([{ ...saved, configured, command: "cat", stdin: "hello" }], () => {})
+                ).values();
+                return "stdout" in one ? one.stdout : one.failed;
+            };
+            // The words are those that test/lab/ssh.test.ts gets from sudo.
+            assert.equal(await ifSudoSays("sudo: a password is required"), "hello");
+            assert.equal(await ifSudoSays("sudo: 1 incorrect password attempt"), "hello");
+            // After this warning, sudo runs the command.
+            assert.match(await ifSudoSays("sudo: unable to resolve host m1"), /unable to resolve/);
+        });
     });
 });
