@@ -4,6 +4,7 @@ import type { Unwrap } from "@pulumi/pulumi";
 import { unknownValue } from "@pulumi/pulumi/runtime/rpc";
 import { filesForPreview } from "../components/hostFiles/filesForPreview";
 import { shortDigest } from "../components/hostFiles/shortDigest";
+import { nameInUrn } from "../components/pulumi/nameInUrn";
 import { NotReached } from "../components/ssh/hostRunner";
 import type { HostStepArgs } from "../components/ssh/hostStep";
 import { CommandFailed, type Connection } from "../components/ssh/sshClient";
@@ -54,7 +55,7 @@ export const hostStep: Operations = {
 
     async create(urn: string, checked: Checked) {
         const inputs = taken(urn);
-        const id = urn.slice(urn.lastIndexOf("::") + 2);
+        const id = nameInUrn(urn);
         const stdout = await runOnHost(urn, inputs.connection, inputs.create, inputs.stdin).catch((error) => {
             throw inputs.deletesFailed ? unfinished(error, id, stateOf(inputs, checked, "")) : error;
         });

@@ -1,5 +1,6 @@
 import { info } from "@pulumi/pulumi/log";
 import { DependencyResource } from "@pulumi/pulumi/resource";
+import { nameInUrn } from "../components/pulumi/nameInUrn";
 import { HostRunner } from "../components/ssh/hostRunner";
 import { CommandFailed, type Connection } from "../components/ssh/sshClient";
 import { revealed } from "./secrets";
@@ -11,7 +12,7 @@ const unreached = new Set<string>();
 
 /** Names of the steps whose hosts are not reached yet, for the progress of many nodes (components/cluster/progress.ts). */
 export async function unreachedSteps(): Promise<{ outputs: { steps: string[] } }> {
-    return { outputs: { steps: [...unreached].map((urn) => urn.slice(urn.lastIndexOf("::") + 2)).sort() } };
+    return { outputs: { steps: [...unreached].map(nameInUrn).sort() } };
 }
 
 /** Gives up hosts that do not answer yet. Commands that run go on, and the engine waits for them. */

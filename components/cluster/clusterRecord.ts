@@ -6,6 +6,7 @@ import { changeMistakes, changeWarnings, type SettingsRecord, settingsRecord } f
 import { ConfigError } from "../../config/validation/configError";
 import { irreplaceableOutput } from "../pulumi/irreplaceable";
 import type { ResourceOutputs } from "../pulumi/lastOutputs";
+import { nameInUrn } from "../pulumi/nameInUrn";
 import { resolved } from "../pulumi/resolved";
 
 /** Raise it if earlier code would harm a cluster whose state this code has written. */
@@ -74,7 +75,7 @@ async function fingerprintOf(
     const property = irreplaceableOutput(resource) as string;
     const outputs = resource as unknown as Record<string, pulumi.Output<string>>;
     const [urn, id, value] = await Promise.all([outputs.urn, outputs.id, outputs[property]].map(resolved));
-    const name = urn.slice(urn.lastIndexOf("::") + 2);
+    const name = nameInUrn(urn);
     // States before version 0.3.0 have no record.
     const former = record?.fingerprints[name] ?? digestOf(state[urn]?.outputs?.[property]);
     // The preview of an update knows the resource's id, but may not know its outputs.

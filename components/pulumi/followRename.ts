@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { nameInUrn } from "./nameInUrn";
 import { commandType, hostStepType } from "./pluginTypes";
 
 /** Fields of each resource that the SDK does not declare. */
@@ -23,7 +24,7 @@ export const followRename: pulumi.ResourceTransformation = ({ type, name, props,
     }
     const ending = name.slice(ancestor.__name.length);
     const aliases = ancestor.__aliases.map((urn) => ({
-        name: pulumi.output(urn).apply((former) => former.slice(former.lastIndexOf("::") + 2) + ending),
+        name: pulumi.output(urn).apply((former) => nameInUrn(former) + ending),
     }));
     const former = type === hostStepType ? aliases.map((alias) => ({ ...alias, type: commandType })) : [];
     return { props, opts: { ...opts, aliases: [...(opts.aliases ?? []), ...aliases, ...former] } };

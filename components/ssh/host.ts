@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type DeliveredFile, listFile, stepInput } from "../hostFiles/delivery";
 import { secretIfAny, withSecretsMarked } from "../pulumi/keepSecret";
+import { nameInUrn } from "../pulumi/nameInUrn";
 import { allScripts, hostScripts, runStep, unpackAndRun } from "./hostScripts";
 import type { HostStep, HostStepArgs } from "./hostStep";
 import type { SshAccess } from "./sshAccess";
@@ -166,9 +167,7 @@ export class Host {
     checkJoin(joined: HostStep, prepared: HostStep, parent: pulumi.Resource): void {
         const files = pulumi
             .all([joined.urn, prepared.stdout])
-            .apply(([urn, report]) => [
-                listFile("join-resource", [urn.slice(urn.lastIndexOf("::") + 2), report ?? ""]),
-            ]);
+            .apply(([urn, report]) => [listFile("join-resource", [nameInUrn(urn), report ?? ""])]);
         this.step("check-join", files, { parent, dependsOn: joined });
     }
 
