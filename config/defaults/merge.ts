@@ -1,5 +1,6 @@
-/** Tree of plain values, as in YAML and TOML. */
-export type Tree = { [key: string]: unknown };
+import { isTree, type Tree } from "../files/tree";
+
+export { isTree, type Tree };
 
 /** Argument, environment variable or volume in a list of kubeadm's configuration. */
 type Named = { name: string };
@@ -25,10 +26,6 @@ function mergeOne(below: unknown, value: unknown): unknown {
         return [...below.filter(({ name }) => !names.has(name)), ...value];
     }
     return value;
-}
-
-export function isTree(value: unknown): value is Tree {
-    return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 export function isNamedList(value: unknown): value is Named[] {

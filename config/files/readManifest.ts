@@ -1,6 +1,7 @@
 import type { FileText } from "./decode";
 import { errorAt, FileError } from "./fileError";
 import { readYaml } from "./readYaml";
+import { isTree } from "./tree";
 
 /** A Kubernetes object of a manifest. */
 export interface KubernetesObject {
@@ -16,7 +17,6 @@ export interface KubernetesObject {
     [field: string]: unknown;
 }
 
-type Fields = Record<string, unknown>;
 type Path = (string | number)[];
 type Fail = (path: Path, cause: string) => FileError;
 
@@ -52,17 +52,17 @@ function identityOf({ apiVersion, kind, metadata }: KubernetesObject): string {
 
 /** Returns an object, or the items of a list. Those of a RoleList need not say that they are Roles. */
 function flattened(value: unknown, path: Path, fail: Fail): KubernetesObject[] {
-    if (!isMapping(value)) {
+    if (!isTree(value)) {
         throw fail(path, "is not a Kubernetes object (a mapping with apiVersion, kind and metadata)");
     }
     const { apiVersion, kind, items } = value;
     if (typeof kind === "string" && kind.endsWith("List") && (Array.isArray(items) || items === null)) {
         const implied = kind === "List" ? {} : { apiVersion, kind: kind.replace(/List$/, "") };
         return (items ?? []).flatMap((item: unknown, index: number) =>
-            flattened(isMapping(item) ? { ...implied, ...item } : item, [...path, "items", index], fail),
+            flattened(isTree(item) ? { ...implied, ...item } : item, [...path, "items", index], fail),
         );
     }
-    const metadata = isMapping(value.metadata) ? value.metadata : {};
+    const metadata = isTree(value.metadata) ? value.metadata : {};
     const required = { apiVersion, kind, "metadata.name": metadata.name ?? metadata.generateName };
     for (const [field, given] of Object.entries(required)) {
         if (typeof given !== "string" || given === "") {
@@ -71,13 +71,9 @@ function flattened(value: unknown, path: Path, fail: Fail): KubernetesObject[] {
         }
     }
     for (const field of ["labels", "annotations"]) {
-        if (!isMapping(metadata[field] ?? {})) {
+        if (!isTree(metadata[field] ?? {})) {
             throw fail([...path, "metadata", field], `metadata.${field} is not a mapping (key: value)`);
         }
     }
     return [value as KubernetesObject];
-}
-
-function isMapping(value: unknown): value is Fields {
-    return typeof value === "object" && value !== null && !Array.isArray(value);
 }

@@ -2,6 +2,7 @@ import { type Alias, isAlias, isMap, isScalar, isSeq, type ParsedNode, type Scal
 import type { FileError } from "./fileError";
 import { kubernetesScalar } from "./kubernetesScalar";
 import { maxAliasBytes, maxDepth } from "./limits";
+import { isTree } from "./tree";
 
 /** How YAML is read. */
 export interface Dialect {
@@ -123,7 +124,7 @@ export class YamlValues {
             .flat()
             .reverse()
             .flatMap((mapping) => {
-                if (typeof mapping !== "object" || mapping === null || Array.isArray(mapping)) {
+                if (!isTree(mapping)) {
                     throw this.fail(offset, "has a merge key (<<) whose value is not a mapping or a list of mappings");
                 }
                 return Object.entries(mapping);

@@ -1,4 +1,4 @@
-import { isTree } from "../defaults/merge";
+import { isTree, type Tree } from "../defaults/merge";
 import { FileError, orFileError } from "../files/fileError";
 import { portNumber } from "../schema/host";
 import type { Mistake } from "./configError";
@@ -6,8 +6,6 @@ import { SshConfigFile, type SshRoute, type SshTarget } from "./sshRoute";
 
 /** By the name of the host. */
 export type SshRoutes = Record<string, SshRoute>;
-
-type Tree = Record<string, unknown>;
 
 /**
  * Replaces each alias of `ssh.configFile` by the address and port that it stands for. This comes before the schema, whose
