@@ -256,7 +256,8 @@ describe("changing settings of an existing cluster @long", function () {
     };
 
     function declare(kubeadm: Kubeadm, changes: Partial<ClusterConfig> = {}): void {
-        const base = cluster.config(masters, workers, changes);
+        // These tests have an audit log of their own.
+        const base = cluster.config(masters, workers, { audit: "none", ...changes });
         // Keeps the settings that the lab's kernel needs.
         cluster.stack.configure({ cluster: { ...base, kubeadm: merge(base.kubeadm ?? {}, kubeadm) } });
     }
