@@ -1,4 +1,4 @@
-import { table } from "../toolchain/table";
+import { table } from "../cli/table";
 import type { LabHostStatus } from "./lab";
 
 /** Formats a table with one line for each host. */

@@ -10,7 +10,7 @@ const programs: Record<string, string> = {
     "components/index.ts": "components/index.js",
     "components/signCertificate.ts": "components/signCertificate.js",
     "index.ts": "program/index.js",
-    "package/commands.ts": "package/commands.js",
+    "cli/main.ts": "cli/main.js",
     "package/plugin.ts": "package/plugin.js",
 };
 

@@ -7,7 +7,7 @@ import { runsBundles } from "./kubernetes/architecture";
 import { kubectlPath } from "./locate";
 import { preparePulumi } from "./preparePulumi";
 import { stateFolder } from "./projectState";
-import { pulumiSync, selectDevStackIfThere } from "./pulumiCommand";
+import { pulumiHere, selectDevStackIfThere } from "./pulumiCommand";
 import { runMain } from "./runMain";
 
 /**
@@ -46,7 +46,7 @@ function kubeconfigFile(environment: NodeJS.ProcessEnv): string {
 
 function kubeconfigOutput(environment: NodeJS.ProcessEnv): string {
     const output = () =>
-        pulumiSync(["stack", "output", "kubeconfig", "--show-secrets", "--non-interactive"], environment);
+        pulumiHere(["stack", "output", "kubeconfig", "--show-secrets", "--non-interactive"], environment);
     let { status, stdout, stderr } = output();
     if (status !== 0 && selectDevStackIfThere(environment)) {
         ({ status, stdout, stderr } = output());

@@ -1,3 +1,4 @@
+import { table } from "../cli/table";
 import { inWords } from "./duration";
 import { newRelease } from "./kubernetes/newRelease/newRelease";
 import { ensurePieces, type Made } from "./maker";
@@ -5,7 +6,6 @@ import type { Piece } from "./piece";
 import { pieceNamed } from "./piecePlaces";
 import { neededPieces, pieces, piecesOfLab } from "./pieces";
 import { runMain } from "./runMain";
-import { table } from "./table";
 
 /**
  * npm run toolchain [PIECE…]: makes the named pieces, or all that are needed.

@@ -8,9 +8,6 @@ export const projectFolder = dirname(__dirname);
 /** The configuration of the lab's stack. */
 export const devStackFile = join(projectFolder, "Pulumi.dev.yaml");
 
-/** Whether this is a clone. The npm package has no toolchain and no lab: it uses the user's Pulumi CLI. */
-export const isClone = existsSync(join(projectFolder, "package-lock.json"));
-
 /**
  * Returns the folder for what belongs to this checkout but not to git: the backend's files, the passphrase, the labs.
  */

@@ -1,4 +1,4 @@
-import { clearInterruptedRun } from "./interruptedRun";
+import { clearInterruptedRun } from "../cli/stack/interruptedRun";
 import { preparePulumi } from "./preparePulumi";
 import { devStackFile, dropSaltOfAnotherPassphrase, projectFolder } from "./projectState";
 import { runPulumi, selectDevStack } from "./pulumiCommand";

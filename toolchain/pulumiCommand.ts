@@ -1,5 +1,6 @@
-import { spawn, spawnSync } from "node:child_process";
-import { endOrphans } from "./orphans";
+import { type SpawnSyncReturns, spawn } from "node:child_process";
+import { endOrphans } from "../cli/stack/orphans";
+import { pulumiSync } from "../cli/stack/pulumiSync";
 import { projectFolder } from "./projectState";
 import { withTemporaryFolder } from "./temporaryFolder";
 
@@ -35,10 +36,10 @@ export function selectDevStack(args: string[], environment: NodeJS.ProcessEnv): 
     if (named || withoutStack.includes(command)) {
         return;
     }
-    if (pulumiSync(["stack", "--show-name", "--non-interactive"], environment).status === 0) {
+    if (pulumiHere(["stack", "--show-name", "--non-interactive"], environment).status === 0) {
         return;
     }
-    const select = pulumiSync(["stack", "select", devStack, "--create", "--non-interactive"], environment);
+    const select = pulumiHere(["stack", "select", devStack, "--create", "--non-interactive"], environment);
     if (select.status !== 0) {
         throw new Error(
             `The stack ${devStack} cannot be selected or created in ${environment.PULUMI_BACKEND_URL}:\n` +
@@ -54,8 +55,8 @@ export function selectDevStack(args: string[], environment: NodeJS.ProcessEnv): 
  */
 export function selectDevStackIfThere(environment: NodeJS.ProcessEnv): boolean {
     return (
-        pulumiSync(["stack", "--show-name", "--non-interactive"], environment).status !== 0 &&
-        pulumiSync(["stack", "select", devStack, "--non-interactive"], environment).status === 0
+        pulumiHere(["stack", "--show-name", "--non-interactive"], environment).status !== 0 &&
+        pulumiHere(["stack", "select", devStack, "--non-interactive"], environment).status === 0
     );
 }
 
@@ -80,17 +81,7 @@ export function runPulumi(args: string[], environment: NodeJS.ProcessEnv): Promi
     return withTemporaryFolder(run);
 }
 
-/** Runs the CLI and returns its output. `folder`: folder of the Pulumi program; default: this project. */
-export function pulumiSync(
-    args: string[],
-    environment: NodeJS.ProcessEnv,
-    { folder = projectFolder, input = "" }: { folder?: string; input?: string } = {},
-) {
-    return spawnSync("pulumi", args, {
-        cwd: folder,
-        env: environment,
-        input,
-        encoding: "utf8",
-        maxBuffer: 64 * 1024 * 1024,
-    });
+/** Runs the CLI in this project's folder, and returns its output. */
+export function pulumiHere(args: string[], environment: NodeJS.ProcessEnv): SpawnSyncReturns<string> {
+    return pulumiSync(args, environment, { folder: projectFolder });
 }

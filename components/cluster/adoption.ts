@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { inspectionFiles } from "../hostFiles/adoptionFiles";
 import type { PkiImport } from "../pki/pkiSource";
+import { adoptionType } from "../pulumi/clusterTypes";
 import { Host } from "../ssh/host";
 import type { HostStep } from "../ssh/hostStep";
 import type { SshAccess } from "../ssh/sshAccess";
@@ -32,7 +33,7 @@ export class Adoption extends pulumi.ComponentResource {
         { cluster, clusterId, plan, access, runner }: AdoptionArgs,
         opts: pulumi.ComponentResourceOptions,
     ) {
-        super("kubeadm:index:Adoption", name, {}, opts);
+        super(adoptionType, name, {}, opts);
         const adopted = plan.masters.filter(({ adopt }) => adopt);
         const hosts = adopted.map((master) => new Host(master.name, { cluster, clusterId, access, runner }));
         this.inspected = hosts.map((host, index) =>

@@ -5,6 +5,7 @@ import { type KeptSettings, keptSettings } from "../../config/newClusterDefaults
 import type { ClusterConfig } from "../../config/schema/cluster";
 import type { SshSecrets } from "../../config/sshSecrets";
 import { newest } from "../../config/upgradePolicy";
+import { hasSecretAt } from "../../config/validation/secrets";
 import { grantAccess } from "../addons/access";
 import { Addons } from "../addons/addons";
 import { publishCaBundle } from "../addons/caBundle";
@@ -42,6 +43,7 @@ import { commandRunner } from "../ssh/commandRunner";
 import { SshAccess } from "../ssh/sshAccess";
 import { pluginRunner } from "../ssh/stepRunner";
 import { Adoption } from "./adoption";
+import type { AppliedConfig } from "./clusterRecord";
 import { guardDeletion } from "./deletionGuard";
 import { encryptAgain } from "./encryptionRollout";
 import { FirstMaster } from "./firstMaster";
@@ -115,7 +117,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
 
     constructor(name: string, args: KubeadmClusterArgs, opts?: pulumi.ComponentResourceOptions) {
         keepSecretsOutOfDebugLog();
-        const { plan, runnerName, access, etcdClientKey, s3SecretAccessKey } = planArgs(name, args);
+        const { plan, applied, runnerName, access, etcdClientKey, s3SecretAccessKey } = planArgs(name, args);
         const manifest = networkManifest(plan, name);
         const resources: pulumi.Resource[] = [];
         const transformations = [...(opts?.transformations ?? []), followRename, collectInto(resources)];
@@ -285,7 +287,12 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         guardDeletion({ ...context, on: on.host, resources: guarded, protect: plan.protect }, child);
         // Settings that the masters have refused must not become the ones that later runs insist on.
         const accepted = pulumi.all(mastersJoined.all.map(({ urn }) => urn)).apply(async () => (await checked).record);
-        this.registerOutputs({ endpoint: this.endpoint, kubeconfig: this.kubeconfig, record: secretIfAny(accepted) });
+        this.registerOutputs({
+            endpoint: this.endpoint,
+            kubeconfig: this.kubeconfig,
+            record: secretIfAny(accepted),
+            applied: pulumi.secret(accepted.apply(() => applied)),
+        });
     }
 
     /**
@@ -331,5 +338,6 @@ function planArgs(name: string, args: KubeadmClusterArgs) {
     const runnerName = chooseRunner(plan);
     const secrets = { sshPrivateKey, sshPrivateKeyPassword, sudoPassword, sudoPasswords };
     const access = new SshAccess(plan, secrets, machines, runnerName);
-    return { plan, runnerName, access, etcdClientKey, s3SecretAccessKey };
+    const applied: AppliedConfig = { config, masterCount, hasSecrets: hasSecretAt("cluster") };
+    return { plan, applied, runnerName, access, etcdClientKey, s3SecretAccessKey };
 }

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import { unknownValue } from "@pulumi/pulumi/runtime/rpc";
 import type { ClusterPlan } from "../../config/clusterPlan";
+import type { ClusterConfig } from "../../config/schema/cluster";
 import { changeMistakes, changeWarnings, type SettingsRecord, settingsRecord } from "../../config/settingChanges";
 import { ConfigError } from "../../config/validation/configError";
 import { irreplaceableOutput } from "../pulumi/irreplaceable";
@@ -18,6 +19,14 @@ export interface ClusterRecord {
     /** Digests of the CAs, keys and the cluster id, by the names of their resources. */
     fingerprints: Record<string, string>;
     settings: SettingsRecord;
+}
+
+/** The secret output `applied` of the component. It lets the commands work for programs without this project's stack file. */
+export interface AppliedConfig {
+    config: ClusterConfig;
+    masterCount?: number;
+    /** Whether some value of `config` was a secret. */
+    hasSecrets: boolean;
 }
 
 interface Fingerprint {

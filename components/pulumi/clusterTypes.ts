@@ -4,3 +4,4 @@ export const pkiType = "kubeadm:index:Pki";
 export const foundingType = "kubeadm:index:FirstMaster";
 export const loadBalancerType = "kubeadm:index:LoadBalancer";
 export const externalEtcdType = "kubeadm:index:ExternalEtcd";
+export const adoptionType = "kubeadm:index:Adoption";

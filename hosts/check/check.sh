@@ -58,7 +58,7 @@ firewalls() {
 
 check_role() {
   if has_joined && [ "$(marked_name)" = "$NODE_NAME" ]; then
-    : # it may be in another cluster: check/judgement.ts compares the cluster ids of all hosts
+    : # it may be in another cluster: cli/check/judgement.ts compares the cluster ids of all hosts
   elif [ "$RESET" = yes ]; then
     finding yellow "what an earlier cluster left on this host will be removed (reset: true)"
   elif has_joined; then

@@ -20,7 +20,7 @@ delete_bootstrap_tokens() {
   run kubectl --kubeconfig "$admin" --namespace kube-system delete secret --field-selector type=bootstrap.kubernetes.io/token
 }
 
-# An external etcd has the Nodes of former masters if all of them were lost (recover/allLost.ts).
+# An external etcd has the Nodes of former masters if all of them were lost (cli/recover/allLost.ts).
 remove_former_masters() {
   local former
   former=$(kubectl --kubeconfig "$admin" get nodes --selector node-role.kubernetes.io/control-plane --output name) || die "the Nodes of masters cannot be listed"

@@ -1,6 +1,6 @@
 import { strict as assert } from "node:assert";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { ClusterStatus } from "../../status/clusterStatus";
+import type { ClusterStatus } from "../../cli/status/clusterStatus";
 import { earlierVersions, newestVersion } from "../../toolchain/kubernetes/releases";
 import { LabCluster } from "../support/lab/labCluster";
 

@@ -107,7 +107,7 @@ describe("mistakes in Pulumi commands on a cluster that 05c9130 has created @lon
 
     function useProgram(folder) {
         for (const part of program.filter((name) => existsSync(join(folder, name)))) {
-            rmSync(join(cluster.stack.folder, part), { recursive: true });
+            rmSync(join(cluster.stack.folder, part), { recursive: true, force: true });
             cpSync(join(folder, part), join(cluster.stack.folder, part), { recursive: true });
         }
     }

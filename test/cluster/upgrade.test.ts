@@ -2,7 +2,7 @@ import { strict as assert } from "node:assert";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { readPlan } from "../../ci/plan";
+import { readPlan } from "../../cli/checkPlan/plan";
 import { underServiceClients } from "../support/clients/serviceClient";
 import { runGuarded, watchingAvailable } from "../support/lab/guardedDeployment";
 import { takesTurns } from "../support/lab/takesTurns";

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { findOrphans } from "../../toolchain/orphans";
+import { findOrphans } from "../../cli/stack/orphans";
 import type { FaultCluster } from "./faultCluster";
 import { containersOn, differences, filesOn, stepsAtWork } from "./leftovers";
 import { type ClusterState, rolesOf } from "./operations";

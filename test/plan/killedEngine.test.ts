@@ -3,7 +3,7 @@ import { type ChildProcess, execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { endOrphans } from "../../toolchain/orphans";
+import { endOrphans } from "../../cli/stack/orphans";
 import { StandInCluster } from "../support/engine/standInCluster";
 
 describe("recovery from a killed engine", function () {

@@ -1,7 +1,7 @@
 import { strict as assert } from "node:assert";
-import { checkPlan } from "../../ci/checkPlan";
-import { partsOf } from "../../ci/part";
-import { readPlan } from "../../ci/plan";
+import { checkPlan } from "../../cli/checkPlan/checkPlan";
+import { partsOf } from "../../cli/checkPlan/part";
+import { readPlan } from "../../cli/checkPlan/plan";
 import { leftByVersion010 } from "../support/engine/earlierState";
 import { operationsOf } from "../support/engine/stack";
 import { StandInCluster } from "../support/engine/standInCluster";

@@ -1,7 +1,7 @@
 import { strict as assert } from "node:assert";
-import { partsOf } from "../../ci/part";
-import { readPlan } from "../../ci/plan";
-import { planInWords } from "../../ci/planInWords";
+import { partsOf } from "../../cli/checkPlan/part";
+import { readPlan } from "../../cli/checkPlan/plan";
+import { planInWords } from "../../cli/checkPlan/planInWords";
 import { operationsOf } from "../support/engine/stack";
 import { StandInCluster } from "../support/engine/standInCluster";
 

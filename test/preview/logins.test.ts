@@ -2,17 +2,17 @@ import { strict as assert } from "node:assert";
 import { once } from "node:events";
 import { chmodSync, cpSync, existsSync, rmSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
+import { timeouts } from "../../components/hostReport/askHosts";
 import { resolved } from "../../components/pulumi/resolved";
 import type { Connection } from "../../components/ssh/connection";
 import { HostRunner, NotReached } from "../../components/ssh/hostRunner";
+import { runOnHosts } from "../../components/ssh/runOnHosts";
 import { SshAccess } from "../../components/ssh/sshAccess";
 import { planCluster } from "../../config/clusterPlan";
 import type { ClusterConfig } from "../../config/schema/cluster";
 import type { SshSecrets } from "../../config/sshSecrets";
 import { hostStep } from "../../package/hostStep";
 import { runOnHost } from "../../package/runOnHost";
-import { runCommands } from "../../recover/hostSteps";
-import { patience } from "../../status/askHosts";
 import { freePort } from "../support/port";
 import { KeyFolder } from "../support/ssh/keyFolder";
 import { LoopbackSshd } from "../support/ssh/loopbackSshd";
@@ -134,7 +134,7 @@ describe("logins of the plugin and the commands, at a real sshd", () => {
         it("at a host that takes longer for a login than 'status' for a connection", async () => {
             const slow = `AuthorizedKeysCommand /bin/sh -c "sleep 3; cat ${keys.path("authorized")}" %u`; // is asked twice
             const { port } = await start("AuthorizedKeysFile none", slow, "AuthorizedKeysCommandUser root");
-            assert.equal(await outcome(withKey("id", { port }), new HostRunner(patience)), "hello");
+            assert.equal(await outcome(withKey("id", { port }), new HostRunner(timeouts)), "hello");
         });
 
         for (const key of ["id", "signed"]) {
@@ -345,12 +345,12 @@ Host *\nHostName ${host}\nIdentityFile ~/${key}`);
                 elevation: { how: "root" as const },
             });
             const command = { command: "cat", stdin: "hello" };
-            const outcomes = await runCommands(
+            const outcomes = await runOnHosts(
                 [
                     { name: "new", ...command, ...(await login("k1")), configured: await login("id") },
                     { name: "old", ...command, ...(await login("id")), configured: await login("k1") },
                 ],
-                () => {},
+                { say: () => {} },
             );
             assert.deepEqual(
                 [...outcomes.values()].map((one) => ("stdout" in one ? one.stdout : one.failed)),
@@ -366,7 +366,7 @@ Host *\nHostName ${host}\nIdentityFile ~/${key}`);
                 const configured = { connection, elevation: { how: "passwordless" as const } };
                 const saved = { name: "m1", connection, elevation: { how: "root" as const } };
                 const [one] = (
-                    await runCommands([{ ...saved, configured, command: "cat", stdin: "hello" }], () => {})
+                    await runOnHosts([{ ...saved, configured, command: "cat", stdin: "hello" }], { say: () => {} })
                 ).values();
                 return "stdout" in one ? one.stdout : one.failed;
             };

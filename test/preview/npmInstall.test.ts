@@ -24,7 +24,10 @@ describe("installation with npm", function () {
     });
 
     it("gives the commands from Git", () => {
-        assert.match(runIn(folder, "npx", "--offline", "kubeadm-ha", "status", "--help"), /^npx kubeadm-ha status/);
+        assert.match(
+            runIn(folder, "npx", "--offline", "kubeadm-ha", "status", "--help"),
+            /^Usage: npx kubeadm-ha status/,
+        );
     });
 
     it("gives the components and the program from Git, as JavaScript", () => {

@@ -1,7 +1,7 @@
 import { strict as assert } from "node:assert";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { readPlan } from "../../ci/plan";
+import { readPlan } from "../../cli/checkPlan/plan";
 import { commandType, hostStepType, stepTypes } from "../../components/pulumi/pluginTypes";
 import { guardedHosts } from "../support/engine/guardedHosts";
 import { StandInCluster } from "../support/engine/standInCluster";

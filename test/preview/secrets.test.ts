@@ -48,7 +48,14 @@ for (const runner of ["command", "plugin"] as const) {
 
         it("are not shown by npm run config, unlike the settings beside them", () => {
             const { stack } = cluster;
-            const args = [join(projectFolder, "check", "config.ts"), "--stack", stack.name, "--cwd", stack.folder];
+            const args = [
+                join(projectFolder, "toolchain", "cli.ts"),
+                "config",
+                "--stack",
+                stack.name,
+                "--cwd",
+                stack.folder,
+            ];
             const tsx = join(projectFolder, "node_modules", ".bin", "tsx");
             const { stdout, stderr } = spawnSync(tsx, args, { env: stack.environment(), encoding: "utf8" });
             assertUnmarked(stdout + stderr);

@@ -13,7 +13,7 @@ import { commandStep } from "../support/steps/steps";
 
 const snapshot = "2026-01-01T00-00-00Z";
 
-/** The steps of recover/restore.ts. m1 stays, and m2 is to join again. */
+/** The steps of cli/recover/restore.ts. m1 stays, and m2 is to join again. */
 function restoreOn(member: string, others: string[], name = snapshot) {
     const step = (host: string, step: string) =>
         commandStep(host, step, (printed) => {

@@ -1,13 +1,13 @@
 import { strict as assert } from "node:assert";
 import { parse } from "yaml";
+import { judge, type Recovery } from "../../cli/recover/judgement";
+import { nextSteps, recoveryInWords } from "../../cli/recover/recoveryInWords";
+import { restoreInWords } from "../../cli/recover/restorePlan";
+import type { Survey, Told } from "../../cli/recover/survey";
+import type { HostInState } from "../../cli/stack/clusterInState";
 import type { StepInState } from "../../components/cluster/stepsInState";
 import { summary } from "../../components/cluster/summary";
 import { planCluster } from "../../config/clusterPlan";
-import type { HostInState } from "../../recover/clusterInState";
-import { judge, type Recovery } from "../../recover/judgement";
-import { nextSteps, recoveryInWords } from "../../recover/recoveryInWords";
-import { restoreInWords } from "../../recover/restorePlan";
-import type { Survey, Told } from "../../recover/survey";
 import { smallCluster } from "../support/configs/examples";
 import { codeIn, type Page, pages } from "../support/docs";
 

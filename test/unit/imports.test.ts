@@ -1,5 +1,5 @@
 import { strict as assert } from "node:assert";
-import { globSync, readFileSync } from "node:fs";
+import { existsSync, globSync, readFileSync } from "node:fs";
 import { dirname, join, normalize } from "node:path";
 import { projectFolder } from "../../toolchain/projectState";
 
@@ -8,6 +8,7 @@ const order = [
     ["."],
     ["components"],
     ["components/cluster"],
+    ["components/hostReport"],
     ["components/loadBalancer", "components/etcd", "components/addons"],
     ["components/nodes"],
     ["components/pki"],
@@ -58,4 +59,34 @@ describe("imports", () => {
         );
         assert.deepEqual(impure, []);
     });
+
+    it("do not lead from one command to another", () => {
+        const commandOf = (file: string) => /^cli\/(?!stack\/)(\w+)\//.exec(file)?.[1];
+        const crossing = globSync("cli/**/*.ts", { cwd: projectFolder })
+            .filter((file) => file !== "cli/program.ts")
+            .flatMap((file) =>
+                importedBy(file)
+                    .filter((other) => commandOf(other) && commandOf(other) !== commandOf(file))
+                    .map((other) => `${file} imports ${other}`),
+            );
+        assert.deepEqual(crossing, []);
+    });
+
+    it("do not lead from shipped code to the tools of a clone", () => {
+        const shipped = new Set([...files, "cli/main.ts", "package/plugin.ts"]);
+        for (const file of shipped) {
+            for (const other of importedBy(file)) {
+                assert.doesNotMatch(other, /^(toolchain|lab|test|bench)\//, `${file} imports ${other}`);
+                shipped.add(other);
+            }
+        }
+        assert.ok(shipped.has("cli/recover/restore.ts"));
+    });
 });
+
+/** The TypeScript files of the project that a file imports or requires. */
+function importedBy(file: string): string[] {
+    return [...readFileSync(join(projectFolder, file), "utf8").matchAll(/(?:from |import |require\()"(\.[^"]+)"/g)]
+        .map(([, from]) => `${join(dirname(file), from)}.ts`)
+        .filter((other) => existsSync(join(projectFolder, other)));
+}

@@ -68,7 +68,7 @@ type Run = (script: string, env: NodeJS.ProcessEnv) => Outcome;
 function inWorkspace<T>({ plan, previewStatus = 0 }: PullRequest, use: (workspace: string, run: Run) => T): T {
     const workspace = mkdtempSync(join(tmpdir(), "ci-example-"));
     try {
-        for (const part of ["ci", "components", "toolchain", "node_modules", "package.json"]) {
+        for (const part of ["cli", "components", "toolchain", "node_modules", "package.json"]) {
             symlinkSync(join(projectFolder, part), join(workspace, part));
         }
         const bin = join(workspace, "bin");

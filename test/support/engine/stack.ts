@@ -15,10 +15,11 @@ import {
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { parse, stringify } from "yaml";
-import type { Finding, HostReport } from "../../../check/report";
-import type { Result } from "../../../cis/report";
+import type { HostReport } from "../../../cli/check/report";
+import type { Result } from "../../../cli/cis/report";
+import type { Finding } from "../../../cli/findings";
+import { clearInterruptedRun } from "../../../cli/stack/interruptedRun";
 import type { ClusterConfig } from "../../../config/schema/cluster";
-import { clearInterruptedRun } from "../../../toolchain/interruptedRun";
 import { pulumiEnvironment } from "../../../toolchain/locate";
 import { projectFolder } from "../../../toolchain/projectState";
 
@@ -83,7 +84,6 @@ export class TestStack {
             "index.ts",
             "package",
             "package.json",
-            "status",
             "tsconfig.json",
             "Pulumi.yaml",
             ...(program === "." ? [] : [program]),
@@ -233,7 +233,16 @@ export class TestStack {
     /** Command line of a script of package.json for this stack. */
     private script(name: string, args: string[]): string[] {
         const tsx = join(projectFolder, "node_modules", ".bin", "tsx");
-        return [tsx, join(projectFolder, name, "main.ts"), "--stack", this.name, "--cwd", this.programFolder, ...args];
+        return [
+            tsx,
+            join(projectFolder, "toolchain", "cli.ts"),
+            name,
+            "--stack",
+            this.name,
+            "--cwd",
+            this.programFolder,
+            ...args,
+        ];
     }
 
     /** Cleans up after a killed engine, as `npm run pulumi` does before a run. Returns the messages. */

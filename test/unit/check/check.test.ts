@@ -1,8 +1,8 @@
 import { strict as assert } from "node:assert";
-import { inWords } from "../../../check/inWords";
-import { judge } from "../../../check/judgement";
-import { looksOf } from "../../../check/looks";
-import { type HostReport, reportOf } from "../../../check/report";
+import { inWords } from "../../../cli/check/inWords";
+import { judge } from "../../../cli/check/judgement";
+import { looksOf } from "../../../cli/check/looks";
+import { type HostReport, reportOf } from "../../../cli/check/report";
 import { planCluster } from "../../../config/clusterPlan";
 import { smallCluster } from "../../support/configs/examples";
 import { assertGolden } from "../../support/golden";

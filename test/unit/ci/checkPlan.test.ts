@@ -2,7 +2,7 @@ import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Judgement, judgePlan } from "../../../ci/judgement";
+import { type Judgement, judgePlan } from "../../../cli/checkPlan/judgement";
 import { projectFolder } from "../../../toolchain/projectState";
 import { assertGolden } from "../../support/golden";
 
@@ -222,7 +222,7 @@ describe("CI check of a plan", () => {
             assert.match(nothing.stderr, /^\nThe plan is empty/);
             const wrong = run(["--allow-removing-master"], planOf("shrink"));
             assert.equal(wrong.status, 1);
-            assert.match(wrong.stderr, /--allow-removing-master'[\s\S]*Usage: npm run -s check-plan/);
+            assert.match(wrong.stderr, /--allow-removing-master'[\s\S]*Usage: npm run check-plan/);
         });
     });
 

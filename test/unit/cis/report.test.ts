@@ -1,7 +1,7 @@
 import { strict as assert } from "node:assert";
-import { controls } from "../../../cis/controls";
-import { parseFacts } from "../../../cis/hostFacts";
-import { inWords, resultsOf } from "../../../cis/report";
+import { controls } from "../../../cli/cis/controls";
+import { parseFacts } from "../../../cli/cis/hostFacts";
+import { inWords, resultsOf } from "../../../cli/cis/report";
 import { cisProfile } from "../../../config/defaults/cisProfile";
 
 describe("checks of the CIS benchmark", () => {

@@ -3,14 +3,14 @@ import crypto from "node:crypto";
 import { rmSync } from "node:fs";
 import { mock } from "node:test";
 import * as pulumi from "@pulumi/pulumi";
+import type { ClusterInState, HostInState } from "../../../cli/stack/clusterInState";
+import { addConfiguredLogins } from "../../../cli/stack/configuredLogins";
 import { resolved } from "../../../components/pulumi/resolved";
 import type { Connection } from "../../../components/ssh/connection";
 import { SshAccess } from "../../../components/ssh/sshAccess";
 import { planCluster } from "../../../config/clusterPlan";
 import type { ClusterConfig } from "../../../config/schema/cluster";
 import { check } from "../../../config/validation/validate";
-import type { ClusterInState, HostInState } from "../../../recover/clusterInState";
-import { addConfiguredLogins } from "../../../recover/configuredLogins";
 import { hostKey, smallCluster } from "../../support/configs/examples";
 import { KeyFolder } from "../../support/ssh/keyFolder";
 

@@ -1,10 +1,10 @@
 import { strict as assert } from "node:assert";
 import { truncateSync } from "node:fs";
 import { join } from "node:path";
+import { planRestore, type RestorePlan } from "../../../cli/recover/restorePlan";
+import { listed } from "../../../cli/snapshots";
+import type { HostInState } from "../../../cli/stack/clusterInState";
 import { shellSettings } from "../../../components/hostFiles/hostSettings";
-import type { HostInState } from "../../../recover/clusterInState";
-import { planRestore, type RestorePlan } from "../../../recover/restorePlan";
-import { listed } from "../../../snapshot/snapshots";
 import { type S3Answer, S3StandIn, s3Error } from "../../support/s3StandIn";
 import { StoreHost } from "../../support/storeHost";
 

@@ -2,9 +2,9 @@ import { strict as assert } from "node:assert";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
+import { runStep } from "../../../cli/hostSteps";
+import { clustersInState } from "../../../cli/stack/clusterInState";
 import { HostRunner } from "../../../components/ssh/hostRunner";
-import { clustersInState } from "../../../recover/clusterInState";
-import { runStep } from "../../../recover/hostSteps";
 import { projectFolder } from "../../../toolchain/projectState";
 
 interface Resource {

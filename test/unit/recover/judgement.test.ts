@@ -1,7 +1,7 @@
 import { strict as assert } from "node:assert";
-import { judge, type Recovery } from "../../../recover/judgement";
-import { nextSteps, recoveryInWords } from "../../../recover/recoveryInWords";
-import type { Member, Told } from "../../../recover/survey";
+import { judge, type Recovery } from "../../../cli/recover/judgement";
+import { nextSteps, recoveryInWords } from "../../../cli/recover/recoveryInWords";
+import type { Member, Told } from "../../../cli/recover/survey";
 import { assertGolden } from "../../support/golden";
 
 const gone: Told = { unreachable: "dial tcp 192.0.2.12:22: connect: no route to host" };

@@ -1,6 +1,6 @@
 import { strict as assert } from "node:assert";
-import { clustersInState } from "../../../recover/clusterInState";
-import { withoutCluster, withoutControlPlane, withoutNodes } from "../../../recover/withoutNodes";
+import { withoutCluster, withoutControlPlane, withoutNodes } from "../../../cli/recover/withoutNodes";
+import { clustersInState } from "../../../cli/stack/clusterInState";
 
 const cluster = "kubeadm:index:KubeadmCluster";
 const urn = (types: string, name: string) => `urn:pulumi:prod::kubeadm-ha::${types}::${name}`;

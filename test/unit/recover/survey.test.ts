@@ -1,6 +1,6 @@
 import { strict as assert } from "node:assert";
-import type { Outcome } from "../../../recover/hostSteps";
-import { surveyOf } from "../../../recover/survey";
+import type { Outcome } from "../../../cli/hostSteps";
+import { surveyOf } from "../../../cli/recover/survey";
 
 const host = (name: string) => ({ name, connection: { host: name }, elevation: { how: "root" as const } });
 

@@ -1,13 +1,13 @@
 import { strict as assert } from "node:assert";
+import { statusOf } from "../../../cli/status/clusterStatus";
+import { inWords } from "../../../cli/status/inWords";
+import { pageOf } from "../../../cli/status/page";
+import { problemsOf } from "../../../cli/status/problems";
+import { drawTopology } from "../../../cli/status/topology";
 import { placesOf } from "../../../components/hostFiles/places";
+import type { AskedHost } from "../../../components/hostReport/askHosts";
+import { parseAnswer } from "../../../components/hostReport/hostAnswer";
 import { planCluster } from "../../../config/clusterPlan";
-import type { AskedHost } from "../../../status/askHosts";
-import { statusOf } from "../../../status/clusterStatus";
-import { parseAnswer } from "../../../status/hostAnswer";
-import { inWords } from "../../../status/inWords";
-import { pageOf } from "../../../status/page";
-import { problemsOf } from "../../../status/problems";
-import { drawTopology } from "../../../status/topology";
 import { smallCluster } from "../../support/configs/examples";
 import { assertGolden } from "../../support/golden";
 

@@ -1,5 +1,5 @@
 import { strict as assert } from "node:assert";
-import { orphansOf } from "../../../toolchain/orphans";
+import { orphansOf } from "../../../cli/stack/orphans";
 
 describe("leftover processes of a killed engine", () => {
     const program = "/usr/bin/node /p/node_modules/@pulumi/pulumi/cmd/run --engine 127.0.0.1:4000 /p";

@@ -1,0 +1,66 @@
+import { allScripts, lookWith } from "../../components/ssh/hostScripts";
+import { hostsAtOnce, runOnHosts } from "../../components/ssh/runOnHosts";
+import type { ClusterHosts } from "../stack/clusterHosts";
+import { looksOf } from "./looks";
+import { type HostReport, reportOf } from "./report";
+
+const scripts = [
+    ...allScripts().filter((path) => path.startsWith("lib/")),
+    "check/check.sh",
+    "check/network.sh",
+    "check/listen.pl",
+];
+
+/**
+ * Checks hosts, and changes nothing on them.
+ * @param names only these hosts; empty: all
+ * @throws Error if a name is not a host of the configuration
+ */
+export async function check(
+    { plan, loginOf }: ClusterHosts,
+    names: string[],
+    say: (words: string) => void,
+): Promise<HostReport[]> {
+    const reports = new Map<string, HostReport>();
+    const groups = groupsOf(looksOf(plan, names));
+    for (const [index, group] of groups.entries()) {
+        if (groups.length > 1) {
+            say(`Group ${index + 1} of ${groups.length} …`);
+        }
+        const looks = looksOf(plan, group);
+        const outcomes = await runOnHosts(
+            looks.map(({ name, settings }) => ({ ...loginOf(name), ...lookWith("check/check.sh", scripts, settings) })),
+            { say },
+        );
+        for (const [at, { name }] of looks.entries()) {
+            reports.set(name, merged(reports.get(name), reportOf(name, outcomes[at])));
+        }
+    }
+    return [...reports.values()];
+}
+
+/** Hosts that connect to each other must be checked at the same time. So each group has some workers and all other hosts. */
+function groupsOf(hosts: { name: string; role: string }[]): string[][] {
+    const workers = hosts.filter(({ role }) => role === "worker").map(({ name }) => name);
+    const others = hosts.filter(({ role }) => role !== "worker").map(({ name }) => name);
+    const size = Math.max(1, hostsAtOnce - others.length);
+    return Array.from({ length: Math.ceil(workers.length / size) || 1 }, (_, index) => [
+        ...others,
+        ...workers.slice(index * size, (index + 1) * size),
+    ]);
+}
+
+/** Adds what a host has found in a later group, without repeating what it had found before. */
+function merged(first: HostReport | undefined, later: HostReport): HostReport {
+    const both = <Key extends "findings" | "unreached" | "roundTrips" | "lost">(key: Key): HostReport[Key] => {
+        const all = [...(first?.[key] ?? []), ...later[key]];
+        return [...new Map(all.map((one) => [JSON.stringify(one), one])).values()] as HostReport[Key];
+    };
+    return {
+        ...(first ?? later),
+        findings: both("findings"),
+        unreached: both("unreached"),
+        roundTrips: both("roundTrips"),
+        lost: both("lost"),
+    };
+}

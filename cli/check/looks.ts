@@ -1,0 +1,75 @@
+import { type Role, shellSettings } from "../../components/hostFiles/hostSettings";
+import { type Place, placesOf } from "../../components/hostFiles/places";
+import type { ClusterPlan } from "../../config/clusterPlan";
+import { apiServerPort, splitHostAndPort } from "../../config/schema/formats";
+
+/** The input of the check on one host (hosts/check/check.sh). */
+export interface Look {
+    name: string;
+    role: Role;
+    /** Shell variables. */
+    settings: string;
+}
+
+/** A connection that the cluster needs. @param port "6443/tcp" */
+interface Visit {
+    from: string;
+    to: Place;
+    port: string;
+}
+
+/** Number of other nodes that each node tries to reach on flannel's port: all would be too many in a large cluster. */
+const neighbours = 8;
+
+/**
+ * Returns the input of the check on each host, with the ports of other hosts that it connects to.
+ * @param names only these hosts; empty: all
+ * @throws Error if a name is not a host of the configuration
+ */
+export function looksOf(plan: ClusterPlan, names: string[] = []): Look[] {
+    const all = placesOf(plan);
+    const known = all.map(({ name }) => name);
+    const unknown = names.filter((name) => !known.includes(name));
+    if (unknown.length > 0) {
+        throw new Error(`The configuration has no host named ${unknown.join(" or ")}. Its hosts: ${known.join(", ")}`);
+    }
+    const places = all.filter(({ name }) => names.length === 0 || names.includes(name));
+    const visits = visitsOf(places, plan);
+    return places.map(({ name, role, settings }) => {
+        const own = visits.filter((visit) => visit.from === name);
+        const visitors = visits.filter((visit) => visit.to.name === name);
+        const network = shellSettings({
+            PLACES: [...new Set(visitors.map(({ port }) => port))].join(" "),
+            VISITS: own.map(({ port, to }) => `${port} ${to.address} ${to.name}`).join("\n"),
+            VISITORS: visitors.map(({ port, from }) => `${port} ${from}`).join("\n"),
+        });
+        return { name, role, settings: settings + network };
+    });
+}
+
+/** Source: https://kubernetes.io/docs/reference/networking/ports-and-protocols/ */
+function visitsOf(places: Place[], { network, endpoint, etcd }: ClusterPlan): Visit[] {
+    const of = (...roles: Role[]) => places.filter(({ role }) => roles.includes(role));
+    const nodes = of("master", "worker");
+    const members = etcd.topology === "stacked" ? of("master") : of("etcd");
+    const among = (from: Place[], to: Place[], port: string) =>
+        from.flatMap((one) =>
+            to.filter((other) => other !== one).map((other) => ({ from: one.name, to: other, port })),
+        );
+    return [
+        ...among(places, of("master"), `${apiServerPort}/tcp`),
+        ...among([...nodes, ...of("load-balancer")], of("load-balancer"), `${splitHostAndPort(endpoint).port}/tcp`),
+        ...among(of("master"), nodes, "10250/tcp"),
+        ...among(of("master"), members, "2379/tcp"),
+        ...among(members, members, "2380/tcp"),
+        ...(network.cni === "flannel"
+            ? nodes.flatMap((node, index) =>
+                  among(
+                      [node],
+                      [...nodes, ...nodes].slice(index + 1, index + 1 + Math.min(neighbours, nodes.length - 1)),
+                      "8472/udp",
+                  ),
+              )
+            : []),
+    ];
+}

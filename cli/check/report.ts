@@ -1,0 +1,56 @@
+import type { TimedOutcome } from "../../components/ssh/runOnHosts";
+import type { Finding } from "../findings";
+
+/** The result of the check on one host (hosts/check/check.sh). */
+export interface HostReport {
+    name: string;
+    findings: Finding[];
+    /** By key: system, size, cluster-id, machine-id, product-uuid, firewall, fsync, api-server, balanced-to. */
+    facts: Record<string, string>;
+    /** Ports on which a program already listens: "6443/tcp". */
+    taken: string[];
+    /** Ports of other hosts that this host does not reach. */
+    unreached: { port: string; host: string }[];
+    /** Round-trip times to other hosts. */
+    roundTrips: { host: string; milliseconds: number }[];
+    /** Hosts that packets of this size do not reach. */
+    lost: { host: string; bytes: number }[];
+    /** Seconds by which its clock is ahead of this machine's. Undefined if the host was not reached. */
+    ahead?: number;
+}
+
+export function reportOf(name: string, outcome: TimedOutcome): HostReport {
+    const report: HostReport = { name, findings: [], facts: {}, taken: [], unreached: [], roundTrips: [], lost: [] };
+    if ("failed" in outcome) {
+        const words = `could not be checked: ${outcome.failed}`;
+        report.findings.push({ level: "red", words, advice: "check its address, user and key" });
+        return report;
+    }
+    for (const line of outcome.stdout.split("\n")) {
+        const [kind, one, other = ""] = line.split("\t");
+        switch (kind) {
+            case "red":
+            case "yellow":
+                report.findings.push({ level: kind, words: one, advice: other });
+                break;
+            case "fact":
+                report.facts[one] = other;
+                break;
+            case "taken":
+                report.taken.push(one);
+                break;
+            case "unreached":
+                report.unreached.push({ port: one, host: other });
+                break;
+            case "round-trip":
+                report.roundTrips.push({ host: one, milliseconds: Number(other) });
+                break;
+            case "lost":
+                report.lost.push({ host: one, bytes: Number(other) });
+                break;
+            case "time":
+                report.ahead = Number(one) - outcome.ended / 1000;
+        }
+    }
+    return report;
+}

@@ -1,0 +1,112 @@
+import { externalEtcdType, foundingType, pkiType } from "../../components/pulumi/clusterTypes";
+import { etcdMemberType, masterType } from "../../components/pulumi/nodeTypes";
+import { newest, type Upgrade, unsupported } from "../../config/upgradePolicy";
+import { isKept, nodeFate } from "./nodeFate";
+import type { Part } from "./part";
+import type { PlannedResource } from "./plan";
+import { phaseOf, withoutWhatMayGo } from "./rotation";
+import { upgradeOf } from "./upgrade";
+
+export interface CheckOptions {
+    /** Allows the plan to remove masters and etcd members. Default: false. */
+    allowRemovingMasters?: boolean;
+}
+
+/** Why a plan is refused. */
+export interface Finding {
+    words: string;
+    /** Whether `allowRemovingMasters` allows the change. */
+    canBeAllowed: boolean;
+}
+
+/**
+ * Finds the changes for which CI refuses a plan. `allowRemovingMasters` allows the removal of masters and etcd members.
+ * Nothing allows the removal of the PKI, of the cluster's initialization or of a whole external etcd, nor an upgrade
+ * that Kubernetes does not support.
+ * @returns the reasons to refuse the plan; empty if it passes
+ */
+export function checkPlan(parts: Part[], { allowRemovingMasters = false }: CheckOptions = {}): Finding[] {
+    return [...unsupportedUpgrades(parts), ...removals(parts, allowRemovingMasters)];
+}
+
+function removals(parts: Part[], allowRemovingMasters: boolean): Finding[] {
+    return parts.flatMap((part) => {
+        switch (part.type) {
+            case foundingType:
+                return taken(
+                    part,
+                    "the cluster initialization",
+                    "the next pulumi up would run its step again, which the hosts refuse",
+                );
+            case pkiType:
+                return lossOrTooEarly(part);
+            case externalEtcdType:
+                return taken(withoutMasters(part), "etcd", "all data of the cluster would be lost");
+            case masterType:
+                return allowRemovingMasters ? [] : removed(part, "master");
+            case etcdMemberType:
+                return allowRemovingMasters ? [] : removed(part, "etcd member");
+            default:
+                return [];
+        }
+    });
+}
+
+function unsupportedUpgrades(parts: Part[]): Finding[] {
+    const reasons = parts.flatMap((part) => {
+        const upgrade = upgradeOf(part);
+        const reason = upgrade && !goesBack(upgrade, parts) && unsupported(upgrade);
+        return reason ? [`nodes go from Kubernetes ${upgrade.from} to ${upgrade.to}: ${reason}`] : [];
+    });
+    return [...new Set(reasons)].map((words) => ({ words, canBeAllowed: false }));
+}
+
+/**
+ * Whether an upgrade that has stopped is reversed while another master still runs the previous version. Hosts check this
+ * again (hosts/lib/control-plane/way-back.sh).
+ */
+function goesBack({ from, to }: Upgrade, parts: Part[]): boolean {
+    const masters = parts.filter((part) => part.type === masterType && nodeFate(part) === "stays");
+    return newest([from, to]) === from && masters.some((master) => upgradeOf(master) === undefined);
+}
+
+function removed(part: Part, role: string): Finding[] {
+    const removal = {
+        leaves: "leaves the cluster",
+        "is lost": "is marked lost: another host removes it from the cluster",
+        "is replaced": "has a replaced step, which its host repeats or refuses",
+        joins: undefined,
+        stays: undefined,
+        "was removed": undefined,
+    }[nodeFate(part)];
+    return removal === undefined ? [] : [{ words: `${role} ${part.node} ${removal}`, canBeAllowed: true }];
+}
+
+/** Whether the record of the initializing host is replaced. That is safe: hosts refuse a second initialization. */
+function isRecordChanged({ types, operation }: PlannedResource): boolean {
+    return types.at(-1) === "pulumi:index:Stash" && /replace/.test(operation);
+}
+
+/** Leaves out the resources that give API servers the list of members: each is deleted with its master. */
+function withoutMasters(part: Part): Part {
+    return { ...part, resources: part.resources.filter(({ name }) => !name.endsWith("-etcd-endpoints")) };
+}
+
+function lossOrTooEarly(part: Part): Finding[] {
+    const consequence = "no node, token or kubeconfig of the cluster would be trusted afterwards";
+    const loss = taken(withoutWhatMayGo(part), "the PKI", consequence);
+    if (loss.length > 0) {
+        return loss;
+    }
+    const words = "the PKI signs with CAs that no node trusts yet: first run pulumi up with pki.rotate: trust";
+    return phaseOf(part) === "signs with CAs that no node trusts yet" ? [{ words, canBeAllowed: false }] : [];
+}
+
+function taken({ component, resources }: Part, what: string, consequence: string): Finding[] {
+    const all = component ? [component, ...resources] : resources;
+    const gone = [
+        ...new Set(all.filter((one) => !isKept(one) && !isRecordChanged(one)).map(({ name }) => name)),
+    ].sort();
+    const words = `${what} loses ${gone.join(", ")}: ${consequence}. To delete a whole cluster, run pulumi destroy`;
+    return gone.length === 0 ? [] : [{ words, canBeAllowed: false }];
+}

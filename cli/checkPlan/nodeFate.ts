@@ -1,0 +1,41 @@
+import { workerType } from "../../components/pulumi/nodeTypes";
+import type { Part } from "./part";
+import type { PlannedResource } from "./plan";
+
+/** What a plan does to a node or an etcd member. */
+export type NodeFate =
+    | "joins"
+    | "leaves"
+    /** Marked lost: another host removes it from the cluster. */
+    | "is lost"
+    /** Removed from the cluster earlier: the plan only deletes its state, and runs nothing. */
+    | "was removed"
+    /** A membership step is replaced. Only the hold on its host keeps the node in the cluster. */
+    | "is replaced"
+    | "stays";
+
+/** Resources that make a host a node or a member. Deleting one removes the host from the cluster. */
+const membership = /-(host|join|node|leave|join-etcd|leave-etcd|reset)$/;
+
+/** Operations that keep a resource. Every other operation, known or unknown, counts as a removal. */
+const keeping = ["same", "create", "update", "read", "refresh", "import"];
+
+export function isKept({ operation }: PlannedResource): boolean {
+    return keeping.includes(operation);
+}
+
+export function nodeFate({ type, component, resources }: Part): NodeFate {
+    if (resources.some(({ name, operation }) => name.endsWith("-forget") && operation === "create")) {
+        return "is lost";
+    }
+    const gone = resources.filter((resource) => membership.test(resource.name) && !isKept(resource));
+    // A worker's component says nothing: in a state before version 0.3.0, a worker that has joined can lack it.
+    if (gone.length === 0 && (type === workerType || !component || isKept(component))) {
+        const made = type === workerType ? resources.find(({ name }) => name.endsWith("-join")) : component;
+        return made?.operation === "create" ? "joins" : "stays";
+    }
+    if (gone.length > 0 && gone.every(({ retained }) => retained)) {
+        return "was removed";
+    }
+    return gone.some(({ operation }) => operation === "replace") ? "is replaced" : "leaves";
+}

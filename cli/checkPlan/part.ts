@@ -1,0 +1,60 @@
+import { clusterType, externalEtcdType, pkiType } from "../../components/pulumi/clusterTypes";
+import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
+import { stepTypes } from "../../components/pulumi/pluginTypes";
+import type { PlannedResource } from "./plan";
+
+const workerStep = /(?<!-store-snapshots)-(host|node|(leave-)?hold|join|drain(-hold)?|containerd)$/;
+
+/** One part of a cluster that a plan changes: a node, an etcd member, the PKI, the initialization … */
+export interface Part {
+    /** Type of its component, or `workerType` for a worker. Undefined for resources outside a cluster. */
+    type?: string;
+    /** Name of the node or etcd member: cluster and host. Undefined for other parts. */
+    node?: string;
+    /** The component, if the plan changes it. */
+    component?: PlannedResource;
+    /** The other resources of the part. */
+    resources: PlannedResource[];
+}
+
+/**
+ * Groups the changed resources of a plan into parts, nodes first. A plan lists changes only, so the part is read from
+ * the resource itself: from the types in its URN, and for a node or an etcd member from its parent's name. A step
+ * directly below the cluster belongs to a worker.
+ */
+export function partsOf(plan: PlannedResource[]): Part[] {
+    const parts = new Map<string, Part>();
+    for (const resource of plan) {
+        const { operation, types, name, parent } = resource;
+        if (operation === "same" || types[0] === "pulumi:pulumi:Stack") {
+            continue;
+        }
+        const cluster = types.indexOf(clusterType);
+        const top = types[cluster + 1] === externalEtcdType && types[cluster + 2] === etcdMemberType ? 2 : 1;
+        const below = cluster < 0 ? undefined : (types[cluster + top] ?? clusterType);
+        const isStep = below !== undefined && stepTypes.includes(below);
+        const ofWorker = isStep && workerStep.test(name);
+        const type = ofWorker ? workerType : isStep ? clusterType : below;
+        const isComponent = !isStep && types.length === cluster + top + 1;
+        const nodeName = ofWorker ? name.replace(workerStep, "") : isComponent ? name : parent;
+        const node = isNodeType(type) ? nodeName : undefined;
+        const key = `${node ? 0 : 1} ${node ?? ""} ${type ?? ""}`;
+        const part = parts.get(key) ?? { type, node, resources: [] };
+        parts.set(key, part);
+        if (isComponent) {
+            part.component = resource;
+        } else {
+            part.resources.push(resource);
+        }
+    }
+    return [...parts].sort(([one], [other]) => one.localeCompare(other, "en")).map(([, part]) => part);
+}
+
+/** Whether this resource triggers the renewal of the masters' certificates (components/pki/renewalTrigger.ts). */
+export function isRenewalClock({ name, types }: PlannedResource): boolean {
+    return types.includes(pkiType) && name.endsWith("-pki-renewal");
+}
+
+function isNodeType(type?: string): boolean {
+    return type === masterType || type === workerType || type === etcdMemberType;
+}

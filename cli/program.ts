@@ -1,0 +1,152 @@
+import { Command, Option } from "commander";
+import { version } from "../package.json";
+import { commandLine } from "./commandLine";
+import type { Backends, Stack, StackOptions } from "./stack/stack";
+
+/** What a clone does differently from the npm package. */
+export interface Launcher {
+    /** Folder of the Pulumi program, if the user names none. */
+    folder: string;
+    backends?: Backends;
+}
+
+/** Runs the command that this process's arguments name. Its code is loaded only then, so that `--help` is quick. */
+export function runCli({ folder, backends }: Launcher = { folder: process.cwd() }): void {
+    const program = new Command("kubeadm-ha").version(version).showHelpAfterError();
+
+    /** @param failure exit status after an error */
+    const command = (name: string, summary: string, details: string, failure: number): Command =>
+        program
+            .command(name)
+            .summary(summary)
+            .description(`${summary}.\n\n${details}`)
+            .configureHelp({ commandUsage: (own) => commandLine(name, own.usage()) })
+            .exitOverride(({ exitCode }) => process.exit(exitCode && failure))
+            .hook("preAction", () => {
+                process.exitCode = failure;
+            });
+
+    /** A command on a stack, whose module has `run(stack, options, arguments)`. */
+    const onStack = (
+        name: string,
+        summary: string,
+        details: string,
+        failure: number,
+        load: () => StackCommand,
+    ): Command =>
+        command(name, summary, details, failure)
+            .option("-s, --stack <name>", "default: the selected stack")
+            .option("--cwd <folder>", "folder of the Pulumi program", folder)
+            .option("--cluster <name>", "one of several clusters in the stack")
+            .action(async function (this: Command) {
+                const { Stack } = require("./stack/stack") as typeof import("./stack/stack");
+                const stack = await Stack.open(this.opts<StackOptions>(), backends);
+                process.exitCode = await load().run(stack, this.opts() as never, this.args);
+            });
+
+    const json = (...conflicts: string[]): Option => new Option("--json", "prints JSON").conflicts(conflicts);
+
+    onStack(
+        "check",
+        "Checks the hosts and the network between them, before anything is built",
+        "Changes nothing. Exit status: 0 if all is well, 1 if there are warnings, 2 if something would fail or could not be checked.",
+        2,
+        () => require("./check/main"),
+    )
+        .argument("[hosts...]", "names of hosts in the configuration; default: all")
+        .addOption(json());
+
+    command(
+        "check-plan",
+        "Describes a plan of 'pulumi preview --json', and refuses a dangerous one",
+        "Exit status: 0 if the plan passes, else 1 (docs/ci.md).",
+        1,
+    )
+        .argument("[plan.json]", "default: stdin")
+        .option("--allow-removing-masters", "lets the plan remove masters and etcd members")
+        .addOption(json())
+        .action(async (file, options) => {
+            process.exitCode = await require("./checkPlan/main").run(file, options);
+        });
+
+    onStack(
+        "cis",
+        "Checks the hosts with the controls of the CIS Kubernetes Benchmark 1.12",
+        "Changes nothing (docs/hardening.md). Exit status: 0 if no control fails that is not accepted, 1 if one fails, 2 if a host does not answer.",
+        2,
+        () => require("./cis/main"),
+    )
+        .option(
+            "--accept <number>",
+            "control that may fail, for example 1.1.12; can be repeated",
+            (number: string, others: string[] = []) => [...others, number],
+        )
+        .addOption(json());
+
+    onStack(
+        "config",
+        "Shows the settings of the stack file, and where each one is from",
+        "Secrets are not shown.",
+        1,
+        () => require("./config/main"),
+    )
+        .option("--effective", "also those that have their default")
+        .addOption(json());
+
+    onStack(
+        "recover",
+        "Brings a cluster back after the loss of etcd's quorum, of data, or of all masters",
+        "See docs/recovery.md and docs/operations/snapshots.md.",
+        1,
+        () => require("./recover/main"),
+    )
+        .option("--from <host>", "continues from this remaining master: the one with the newest data")
+        .option("--snapshot <name>", "restores this snapshot, on the host of --from or the first that has it")
+        .addOption(
+            new Option("--all-lost", "lets 'pulumi up' create the masters again").conflicts(["from", "snapshot"]),
+        )
+        .option("-y, --yes", "does not ask for confirmation")
+        .hook("preAction", (own) => {
+            const { from, snapshot, allLost } = own.opts();
+            if (!from && snapshot === undefined && !allLost) {
+                own.error("error: --from, --snapshot or --all-lost is missing");
+            }
+        });
+
+    onStack(
+        "snapshot",
+        "Takes a snapshot of etcd on the host of each member, and lists all snapshots",
+        "See docs/operations/snapshots.md.",
+        1,
+        () => require("./snapshot/main"),
+    )
+        .addOption(new Option("--list", "only lists them").conflicts(["test", "key"]))
+        .option("--test", "only restores the newest one in a temporary etcd, and compares it with the cluster")
+        .addOption(
+            new Option("--key", "only prints the key that decrypts snapshots in S3. Keep it in a safe").conflicts(
+                "test",
+            ),
+        )
+        .addOption(json("key"));
+
+    onStack(
+        "status",
+        "Shows the state of the cluster and its hosts",
+        "Asks all hosts over SSH, so it works without an API server, too. Changes nothing. Exit status: 0 if all is well, 1 if you should look at something, 2 if something is broken.",
+        2,
+        () => require("./status/main"),
+    )
+        .addOption(json("html", "svg"))
+        .addOption(new Option("--html", "prints an HTML page with a picture of the cluster").conflicts("svg"))
+        .option("--svg", "prints only the picture");
+
+    // Without arguments, the list of commands is the answer and no mistake.
+    program.parseAsync(process.argv.length > 2 ? process.argv : [...process.argv, "--help"]).catch((error: Error) => {
+        console.error(`\n${process.env.KUBEADM_HA_DEBUG ? error.stack : error.message}`);
+    });
+}
+
+interface StackCommand {
+    /** @returns the exit status */
+    run(stack: Stack, options: never, args: string[]): Promise<number>;
+}

@@ -1,0 +1,98 @@
+import { commandLine } from "../commandLine";
+import { type Outcome, runStep } from "../hostSteps";
+import type { ClusterInState, HostInState } from "../stack/clusterInState";
+import { onlyCluster } from "../stack/stack";
+import type { CommandOptions } from "./recover";
+import { controlPlaneOf } from "./restorePlan";
+import { surveyOf } from "./survey";
+import { withoutCluster, withoutControlPlane } from "./withoutNodes";
+
+/** Number of workers that are asked whether the endpoint still leads to an API server. */
+const askedWorkers = 5;
+
+/**
+ * Lets the next `pulumi up` create the cluster again on new hosts, with the same PKI, after all of its masters were lost.
+ * Resets the other hosts that answer, and forgets all hosts in Pulumi's state. If an external etcd still runs, it and the
+ * workers stay as they are, and only the control plane is created again.
+ * @returns the exit status
+ * @throws Error if a part of the old control plane answers
+ */
+export async function forgetLostCluster({ agreed, say, stack }: CommandOptions): Promise<number> {
+    const cluster = onlyCluster(await stack.clusters(say));
+    if (cluster.adopted) {
+        throw new Error("This command does not support an adopted cluster. Nothing was changed.");
+    }
+    const { masters, loadBalancers, workers } = cluster;
+    const run = (hosts: HostInState[], step: string) => runStep({ hosts, step, say });
+
+    say(`Checks that no part of the control plane of ${cluster.name} answers …`);
+    const controlPlane = controlPlaneOf(cluster);
+    const answers = await run([...controlPlane, ...loadBalancers, ...workers.slice(0, askedWorkers)], "survey");
+    const hasEtcd = refuseLiving(cluster, answers);
+    const lost = hasEtcd ? masters : controlPlane;
+    say(
+        [
+            `Forgets all ${hasEtcd ? "masters" : "hosts"} of the cluster ${cluster.name} in Pulumi's state. Its CAs and keys stay.`,
+            "",
+            ...lost.map(({ name }) => `  ${name}  ${reasonOf(answers.get(name))}`),
+            "",
+            "These hosts must be lost, and not only unreachable from here.",
+            ...(hasEtcd
+                ? [
+                      "etcd runs, so no data is lost. The next pulumi up creates the masters in the configuration. Workers stay as they are.",
+                  ]
+                : [
+                      "If they run or come back, there are two clusters with the same CA.",
+                      "Other hosts that answer are reset. The next pulumi up creates the cluster again, on the hosts in the configuration.",
+                      "It is empty until you restore a snapshot.",
+                  ]),
+            "",
+        ].join("\n"),
+    );
+    if (!(await agreed())) {
+        say("Nothing was changed.");
+        return 1;
+    }
+    // With an external etcd, masters may be left.
+    const left = masters.filter(({ name }) => "stdout" in (answers.get(name) as Outcome));
+    const ended = [
+        ...(await run(hasEtcd ? left : [...left, ...workers], "reset --confirmed")),
+        ...(await run(loadBalancers, "remove-load-balancer --confirmed")),
+    ];
+    const silent = ended.flatMap(([name, outcome]) => ("failed" in outcome ? [name] : []));
+    if (silent.length > 0) {
+        say(`Not reset, because they do not answer: ${silent.join(", ")}. Wipe their disks before you use them again.`);
+    }
+    const names = masters.map(({ name }) => name);
+    stack.changeState((present) =>
+        hasEtcd ? withoutControlPlane(present, cluster.name, names) : withoutCluster(present, cluster.name),
+    );
+    const restore = hasEtcd ? "" : `, and '${commandLine("recover", "--snapshot NAME")}'`;
+    say(`Set the new hosts in the configuration. Then run 'pulumi up'${restore}.`);
+    return 0;
+}
+
+/**
+ * Refuses if a part of the control plane answers, other than an external etcd with a quorum.
+ * @returns whether there is such an etcd. The next `pulumi up` checks one that the user has set up
+ */
+function refuseLiving(cluster: ClusterInState, answers: Map<string, Outcome>): boolean {
+    const { masters: members, ready } = surveyOf({ ...cluster, masters: cluster.etcdHosts }, answers);
+    const isOfUser = cluster.etcdHosts === cluster.masters;
+    const isHealthy = [...members.values()].some((told) => "etcd" in told && told.etcd === "healthy");
+    if (cluster.hasExternalEtcd && ready.length === 0 && (isOfUser || isHealthy)) {
+        return true;
+    }
+    const alive = [...members].filter(([, told]) => "etcd" in told && told.etcd !== "none").map(([name]) => name);
+    const all = [...alive, ...ready];
+    if (all.length > 0) {
+        throw new Error(
+            `The cluster is not lost, because there are answers from ${all.join(", ")}.\nSee docs/recovery.md. Nothing was changed.`,
+        );
+    }
+    return false;
+}
+
+function reasonOf(outcome: Outcome | undefined): string {
+    return outcome && "failed" in outcome ? `does not answer: ${outcome.failed}` : "answers, and is reset";
+}

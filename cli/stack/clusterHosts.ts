@@ -1,0 +1,50 @@
+import * as pulumi from "@pulumi/pulumi";
+import type { Login } from "../../components/ssh/runOnHosts";
+import { SshAccess } from "../../components/ssh/sshAccess";
+import { type ClusterPlan, planCluster } from "../../config/clusterPlan";
+import { possibleSecrets } from "../../config/clusterSecrets";
+import { readStack } from "../../config/stackConfig";
+import { rememberSecrets } from "../../config/validation/secrets";
+import { type ClusterInState, hostsOf } from "./clusterInState";
+
+/** The setting of this project's program. A stack without it has the user's own program. */
+export const clusterKey = "kubeadm-ha:cluster";
+
+/** The hosts of a cluster, and how to log in to them. */
+export interface ClusterHosts {
+    plan: ClusterPlan;
+    /** Undefined for a host that is read from the state, but has no step there yet. */
+    loginOf(name: string): Login | undefined;
+}
+
+/** Returns a stack's configuration, with the secrets apart. */
+export function configOfStack(settings: Record<string, string>) {
+    pulumi.runtime.setAllConfig(settings);
+    const { masterCount, etcdClientKey, s3SecretAccessKey, ...rest } = readStack(new pulumi.Config("kubeadm-ha"));
+    const { sshPrivateKey, sshPrivateKeyPassword, sudoPassword, sudoPasswords, ...config } = rest;
+    return { config, masterCount, secrets: { sshPrivateKey, sshPrivateKeyPassword, sudoPassword, sudoPasswords } };
+}
+
+/**
+ * @param settings the configuration with secrets in plain text, by full names
+ * @throws ConfigError if the configuration is invalid
+ */
+export function hostsOfStack(settings: Record<string, string>): ClusterHosts {
+    const { config, masterCount, secrets } = configOfStack(settings);
+    const plan = planCluster(config, masterCount);
+    const access = new SshAccess(plan, secrets);
+    return { plan, loginOf: (name) => ({ connection: access.connection(name), elevation: access.elevation(name) }) };
+}
+
+/** @throws Error if the state does not have the cluster's configuration */
+export function hostsInState(cluster: ClusterInState): ClusterHosts {
+    if (!cluster.applied) {
+        throw new Error(
+            `The state does not have the configuration of the cluster ${cluster.name}. Run 'pulumi up': it records it once the masters have joined.`,
+        );
+    }
+    const { config, masterCount, hasSecrets } = cluster.applied;
+    rememberSecrets(hasSecrets ? possibleSecrets(config) : []);
+    const hosts = new Map(hostsOf(cluster).map((host) => [host.name, host]));
+    return { plan: planCluster(config, masterCount, cluster.name), loginOf: (name) => hosts.get(name) };
+}

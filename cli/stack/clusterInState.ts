@@ -1,0 +1,177 @@
+import type { types } from "@pulumi/command";
+import type { AppliedConfig } from "../../components/cluster/clusterRecord";
+import { snapshotKeyName } from "../../components/etcd/snapshotStore";
+import { ageKey } from "../../components/hostFiles/ageKey";
+import {
+    adoptionType,
+    clusterType,
+    externalEtcdType,
+    foundingType,
+    loadBalancerType,
+} from "../../components/pulumi/clusterTypes";
+import { nameInUrn } from "../../components/pulumi/nameInUrn";
+import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
+import { stepTypes } from "../../components/pulumi/pluginTypes";
+import { type Elevation, elevationOf } from "../../components/ssh/sudo";
+
+type Connection = types.input.remote.ConnectionArgs;
+
+/** A host with the connection of the last `pulumi up`. */
+export interface HostInState {
+    /** Name in the configuration. */
+    name: string;
+    connection: Connection;
+    elevation: Elevation;
+    /** Id of its cluster, if the state has one. A host with a different id refuses steps. */
+    clusterId?: string;
+    /** The login of the configuration, if that has changed since. */
+    configured?: Pick<HostInState, "connection" | "elevation">;
+}
+
+/** A cluster as recorded in a stack's state. */
+export interface ClusterInState {
+    name: string;
+    /** The masters that have joined. */
+    masters: HostInState[];
+    loadBalancers: HostInState[];
+    workers: HostInState[];
+    /** The hosts with etcd members that the program has set up: `masters` itself, or dedicated hosts. */
+    etcdHosts: HostInState[];
+    /** The private key of age for stored snapshots, if there are any. */
+    snapshotKey?: string;
+    /** The configuration of the last `pulumi up` in which all masters have joined. */
+    applied?: AppliedConfig;
+    adopted?: true;
+    /** Set if etcd does not run on the masters, also if the user has set it up. */
+    hasExternalEtcd?: true;
+}
+
+/** A host with two roles is in the list twice. */
+export function hostsOf({ masters, workers, loadBalancers, etcdHosts }: ClusterInState): HostInState[] {
+    return [...masters, ...workers, ...loadBalancers, ...etcdHosts];
+}
+
+/** The fields that are read here of a resource in the JSON of `pulumi stack export`. */
+interface Resource {
+    urn: string;
+    type: string;
+    parent?: string;
+    inputs?: Record<string, unknown>;
+    outputs?: Record<string, unknown>;
+}
+
+/**
+ * Reads the clusters from a stack's state. The state also has the connections of their hosts, so this works for any
+ * program that uses the components, and for hosts that are no longer in the configuration.
+ * @param exported JSON of `pulumi stack export --show-secrets`
+ */
+export function clustersInState(exported: string): ClusterInState[] {
+    const { resources = [] } = (JSON.parse(exported) as { deployment: { resources?: Resource[] } }).deployment;
+    const childrenOf = (urn: string) => resources.filter(({ parent }) => parent === urn);
+    const hasStep = (part: Resource, step: string) => childrenOf(part.urn).some(({ urn }) => urn.endsWith(`-${step}`));
+    return resources
+        .filter(({ type }) => type === clusterType)
+        .map(({ urn, outputs }) => {
+            const cluster = nameInUrn(urn);
+            const parts = childrenOf(urn);
+            const id = parts
+                .filter(({ type }) => type === foundingType)
+                .flatMap((part) => childrenOf(part.urn))
+                .find((one) => nameInUrn(one.urn) === `${cluster}-id`)?.outputs?.result;
+            const withId = (host: HostInState): HostInState =>
+                id === undefined ? host : { ...host, clusterId: revealed(id) as string };
+            const host = (part: Resource, step: string) => {
+                const found = hostOf(
+                    cluster,
+                    nameInUrn(part.urn).slice(cluster.length + 1),
+                    childrenOf(part.urn),
+                    step,
+                );
+                return found && withId(found);
+            };
+            const masters = parts.filter((part) => part.type === masterType && hasStep(part, "join"));
+            const loadBalancers = parts.filter(({ type }) => type === loadBalancerType);
+            const external = parts.find(({ type }) => type === externalEtcdType);
+            const members = external && childrenOf(external.urn).filter(({ type }) => type === etcdMemberType);
+            const ofMasters = masters
+                .flatMap((master) => host(master, "host") ?? [])
+                .sort((one, other) => one.name.localeCompare(other.name, "en", { numeric: true }));
+            const key = parts.find(({ urn }) => nameInUrn(urn) === snapshotKeyName(cluster))?.outputs?.base64;
+            return {
+                ...(key !== undefined && {
+                    snapshotKey: ageKey(Buffer.from(revealed(key) as string, "base64")).identity,
+                }),
+                ...(outputs?.applied !== undefined && { applied: revealed(outputs.applied) as AppliedConfig }),
+                ...(parts.some(({ type }) => type === adoptionType) && { adopted: true }),
+                ...(parts.some((part) => hasStep(part, "check-etcd")) && { hasExternalEtcd: true }),
+                name: cluster,
+                masters: ofMasters,
+                workers: workersOf(cluster, urn, resources).map(withId),
+                loadBalancers: loadBalancers.flatMap((part) => host(part, "install-load-balancer") ?? []),
+                etcdHosts: members?.flatMap((member) => host(member, "reset") ?? []) ?? ofMasters,
+            };
+        });
+}
+
+/**
+ * Finds a master or the host of an etcd member by its name in the configuration ("m1") or with the cluster's name
+ * ("prod-m1").
+ * @throws Error if there is none, or one in several clusters
+ */
+export function findHost(clusters: ClusterInState[], from: string, kind: "masters" | "etcdHosts") {
+    const known = clusters.flatMap((cluster) => cluster[kind].map((host) => ({ cluster, host })));
+    const found = known.filter(({ cluster, host }) => [host.name, `${cluster.name}-${host.name}`].includes(from));
+    if (found.length !== 1) {
+        const all = known.map(({ cluster, host }) => (clusters.length > 1 ? `${cluster.name}-` : "") + host.name);
+        const [one, several] = kind === "masters" ? ["master", "masters"] : ["host of etcd", "hosts of etcd"];
+        throw new Error(
+            `${from} is ${found.length === 0 ? `no ${one}` : `a ${one} of several clusters`} in this stack's state. Its ${several}: ${all.join(", ") || "none"}`,
+        );
+    }
+    return found[0];
+}
+
+/** The commands of a step, and their stdin. Only a `remote.Command` has `create` and `stdin`. */
+interface StepState {
+    connection: Connection;
+    create: string;
+    stdin: string;
+    delete: string;
+    lastStdin: string;
+}
+
+/** In a state before version 0.3.0, a worker can lack its component. */
+function workersOf(cluster: string, parent: string, resources: Resource[]): HostInState[] {
+    const groups = resources.filter((one) => one.parent === parent && one.type === workerType).map(({ urn }) => urn);
+    const steps = resources.filter((one) => one.parent && [parent, ...groups].includes(one.parent));
+    const name = (step: Resource) => nameInUrn(step.urn).slice(cluster.length + 1, -"-host".length);
+    return steps
+        .filter(({ urn, type }) => stepTypes.includes(type) && urn.endsWith("-host"))
+        .flatMap((step) => hostOf(cluster, name(step), steps, "host") ?? []);
+}
+
+/** @param step name of a step on the host that is in every state, with a command for its deletion */
+function hostOf(cluster: string, name: string, steps: Resource[], step: string): HostInState | undefined {
+    const found = steps.find(({ urn }) => nameInUrn(urn) === `${cluster}-${name}-${step}`);
+    const state = revealed({ ...found?.inputs, ...found?.outputs }) as Partial<StepState>;
+    const { connection, create, delete: last, stdin = "", lastStdin = stdin } = state;
+    const command = create ?? last;
+    // A lost host's step has no command.
+    return command && connection ? { name, connection, elevation: elevationOf(command, lastStdin) } : undefined;
+}
+
+/** Key that marks a secret in a state. */
+const secretMark = "4dabf18193072939515e22adb298388d";
+
+function revealed(value: unknown): unknown {
+    if (Array.isArray(value)) {
+        return value.map(revealed);
+    }
+    if (typeof value !== "object" || value === null) {
+        return value;
+    }
+    if (secretMark in value) {
+        return revealed(JSON.parse((value as unknown as { plaintext: string }).plaintext));
+    }
+    return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, revealed(one)]));
+}

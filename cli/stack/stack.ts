@@ -1,0 +1,165 @@
+import { format } from "node:util";
+import { possibleSecrets, secretsInStackFile } from "../../config/clusterSecrets";
+import { masked, rememberSecrets } from "../../config/validation/secrets";
+import { type ClusterHosts, clusterKey, hostsInState, hostsOfStack } from "./clusterHosts";
+import { type ClusterInState, clustersInState } from "./clusterInState";
+import { addConfiguredLogins } from "./configuredLogins";
+import { clearInterruptedRun } from "./interruptedRun";
+import { pulumiSync } from "./pulumiSync";
+
+export interface StackOptions {
+    /** Default: the selected one. */
+    stack?: string;
+    /** Folder of the Pulumi program. Paths in the configuration are relative to it. */
+    cwd: string;
+    /** Name of one cluster in the stack. Default: all. */
+    cluster?: string;
+}
+
+/** Returns the environments of the Pulumi CLI in which a stack may be. */
+export type Backends = (stack: string | undefined) => Promise<NodeJS.ProcessEnv[]>;
+
+/** A stack's configuration and state, read and written with the Pulumi CLI. */
+export class Stack {
+    /**
+     * @param name without organization and project
+     * @param flags with which the CLI finds the stack
+     */
+    private constructor(
+        readonly name: string,
+        private readonly flags: string[],
+        private readonly cluster?: string,
+    ) {}
+
+    /**
+     * Sets this process's folder and environment to those of the stack, and keeps its secrets out of what is printed.
+     * @throws Error with the message of the CLI if there is no such stack, or if two backends have one
+     */
+    static async open(
+        { stack, cwd, cluster }: StackOptions,
+        backends: Backends = async () => [process.env],
+    ): Promise<Stack> {
+        process.chdir(cwd);
+        const flags = stack ? ["--stack", stack] : [];
+        const answers = (await backends(stack)).map((environment) => ({
+            environment,
+            ...pulumiSync(["stack", "--show-name", "--non-interactive", ...flags], environment),
+        }));
+        const found = answers.filter(({ status }) => status === 0);
+        const [name, other] = found.map(({ stdout }) => stdout.trim());
+        if (name === undefined) {
+            const noCli =
+                "There is no Pulumi CLI on the PATH. Install it (pulumi.com/docs/install), then run this again.";
+            throw new Error(
+                [...new Set(answers.map(({ error, stderr }) => (error ? noCli : stderr.trim())))].join("\n"),
+            );
+        }
+        if (other !== undefined) {
+            throw new Error(
+                name === other
+                    ? `Your backend and that of the lab both have a stack ${name}. Set PULUMI_BACKEND_URL to the backend that you mean.`
+                    : `The stack ${name} is selected in your backend, and ${other} in that of the lab. Name one with --stack.`,
+            );
+        }
+        Object.assign(process.env, found[0].environment);
+        for (const method of ["log", "error"] as const) {
+            const print = console[method];
+            console[method] = (...words: unknown[]): void => print(masked(format(...words)));
+        }
+        return new Stack(name, flags, cluster);
+    }
+
+    /** The configuration with secrets in plain text, by full names: "kubeadm-ha:cluster". */
+    settings(): Record<string, string> {
+        const config: Record<string, { value: string; objectValue?: unknown; secret?: boolean }> = JSON.parse(
+            this.pulumi(["config", "--json", "--show-secrets"]),
+        );
+        const { value, secret, objectValue = parsed(value) } = config[clusterKey] ?? {};
+        rememberSecrets(
+            secretsInStackFile(this.name, clusterKey, objectValue) ?? (secret ? possibleSecrets(objectValue) : []),
+        );
+        return Object.fromEntries(Object.entries(config).map(([key, one]) => [key, one.value]));
+    }
+
+    /** The outputs of the last `pulumi up`, without secrets. */
+    outputs(): Record<string, unknown> {
+        return JSON.parse(this.pulumi(["stack", "output", "--json"]));
+    }
+
+    /**
+     * The hosts of the stack file. For the user's own program, those of the last `pulumi up`.
+     * @throws ConfigError if the configuration is invalid; Error unless there is one cluster
+     */
+    hosts(): ClusterHosts {
+        const settings = this.settings();
+        return clusterKey in settings && this.cluster === undefined
+            ? hostsOfStack(settings)
+            : hostsInState(onlyCluster(this.clustersInState()));
+    }
+
+    /** The clusters in the state, with newer logins. A configuration with mistakes does not stand in the way. */
+    async clusters(say: (words: string) => void): Promise<ClusterInState[]> {
+        const clusters = this.clustersInState();
+        try {
+            await addConfiguredLogins(clusters, this.settings());
+        } catch (error) {
+            say(
+                `Logs in as the last 'pulumi up' did, because the configuration cannot be used: ${(error as Error).message}`,
+            );
+        }
+        return clusters;
+    }
+
+    /** Removes what a killed engine has left. */
+    clearInterruptedRun(say: (words: string) => void): void {
+        clearInterruptedRun(["up", ...this.flags], process.env, process.cwd(), say);
+    }
+
+    changeState(edited: (state: string) => string): void {
+        this.pulumi(["stack", "import"], edited(this.pulumi(["stack", "export"])));
+    }
+
+    private clustersInState(): ClusterInState[] {
+        const all = clustersInState(this.pulumi(["stack", "export", "--show-secrets"]));
+        const chosen = all.filter(({ name }) => name === (this.cluster ?? name));
+        if (chosen.length === 0) {
+            throw new Error(
+                all.length === 0
+                    ? `The stack ${this.name} has no cluster. Run 'pulumi up' first, or name another stack with --stack.`
+                    : `The stack ${this.name} has no cluster ${this.cluster}. Its clusters: ${namesOf(all)}`,
+            );
+        }
+        return chosen;
+    }
+
+    private pulumi(args: string[], input?: string): string {
+        const words = [...args, ...this.flags, "--non-interactive"];
+        const { status, stdout, stderr } = pulumiSync(words, process.env, { input });
+        if (status !== 0) {
+            throw new Error(
+                `pulumi ${words.join(" ")} ended with status ${status}:\n${stderr.trim()}\nFix this, then run the same command again.`,
+            );
+        }
+        return stdout;
+    }
+}
+
+/** @throws Error if there are several */
+export function onlyCluster(clusters: ClusterInState[]): ClusterInState {
+    if (clusters.length > 1) {
+        throw new Error(`The stack has several clusters: ${namesOf(clusters)}. Name one with --cluster.`);
+    }
+    return clusters[0];
+}
+
+function namesOf(clusters: ClusterInState[]): string {
+    return clusters.map(({ name }) => name).join(", ");
+}
+
+function parsed(text = ""): unknown {
+    try {
+        return JSON.parse(text);
+    } catch {
+        return text; // readStack reports it
+    }
+}

@@ -1,0 +1,173 @@
+import type { Role } from "../../components/hostFiles/hostSettings";
+import type { WantedNode } from "../../components/hostFiles/places";
+import type { AskedHost } from "../../components/hostReport/askHosts";
+import { type Difference, type HostAnswer, type NodeAnswer, wordsOf } from "../../components/hostReport/hostAnswer";
+import { nodeDifferences } from "../../components/hostReport/nodeDifferences";
+import type { ClusterPlan } from "../../config/clusterPlan";
+
+/** The state of a cluster and its hosts. `npm run status -- --json` prints it. */
+export interface ClusterStatus {
+    stack: string;
+    /** As in the configuration. */
+    kubernetesVersion: string;
+    /** host:port */
+    endpoint: string;
+    /** Whether a master reaches a ready API server through the endpoint. Undefined if no master was asked. */
+    endpointReady?: boolean;
+    virtualIp?: string;
+    /** The earliest expiry of a CA certificate: RFC 3339. */
+    casEnd?: string;
+    /** Time of the newest snapshot of etcd: RFC 3339. */
+    lastSnapshot?: string;
+    hosts: HostStatus[];
+    /** Nodes of the cluster that the configuration does not have. */
+    unknownNodes: string[];
+    /** etcd members that the configuration does not have. */
+    unknownMembers: string[];
+}
+
+export interface HostStatus {
+    name: string;
+    role: Role;
+    address: string;
+    /** Why the host did not answer over SSH. */
+    silent?: string;
+    /** "interrupted": `kubeadm init` or `kubeadm join` was interrupted. A load balancer has joined once it is installed. */
+    membership?: "joined" | "interrupted" | "none";
+    /** The host's Node; undefined if there is none, or if no API server answers. */
+    node?: NodeStatus;
+    /** Whether this master's own API server is ready. */
+    apiServerReady?: boolean;
+    /** Whether this master reaches a ready API server through the endpoint. */
+    endpointReady?: boolean;
+    etcd?: EtcdStatus;
+    loadBalancer?: LoadBalancerStatus;
+    /** The earliest expiry of a certificate of the control plane: RFC 3339. */
+    certificatesEnd?: string;
+    /** systemd units that should run, and those that would not start at the next boot. */
+    stoppedUnits: string[];
+    disabledUnits: string[];
+    /** What could not be read, for example a broken certificate. */
+    faults: HostAnswer["faults"];
+    /** What differs from the steps' settings. */
+    differences: Difference[];
+    /** Packages whose update needs a reboot; undefined if no reboot is needed. */
+    reboot?: string[];
+}
+
+export interface NodeStatus extends Pick<NodeAnswer, "version" | "cordoned" | "conditions"> {
+    /** What differs from the configuration: "lacks the label example.com/disk=ssd" */
+    differences: string[];
+}
+
+export interface EtcdStatus {
+    answers: boolean;
+    /** Set if the member reports its metrics, but does not finish its health check in time. */
+    slow?: true;
+    /** Whether the member has a quorum. */
+    hasLeader: boolean;
+    isLeader: boolean;
+    /** Size of the database in bytes, and its limit. */
+    size: number;
+    quota: number;
+    /** Why etcd says it is unhealthy, for example "ALARM NOSPACE". */
+    alarm?: string;
+    /** Whether the last regular snapshot has failed. */
+    snapshotFailed: boolean;
+}
+
+export interface LoadBalancerStatus {
+    /** host:port of the masters. */
+    backends: string[];
+    /** Backends at which this host reaches no ready API server. */
+    down: string[];
+    /** Whether a ready API server answers through this load balancer. */
+    forwards: boolean;
+    hasVirtualIp: boolean;
+}
+
+/** Combines the answers of all hosts. */
+export function statusOf(stack: string, plan: ClusterPlan, asked: AskedHost[]): ClusterStatus {
+    const answers = asked.flatMap((host) => ("answer" in host ? [host.answer] : []));
+    const nodes = answers.find((answer) => answer.nodes.length > 0)?.nodes ?? [];
+    const throughEndpoint = answers.flatMap(({ facts }) => facts.endpoint ?? []);
+    const casEnd = answers.flatMap(({ facts }) => facts["cas-end"] || []).sort()[0];
+    const lastSnapshot = answers
+        .flatMap(({ facts }) => facts.snapshot || [])
+        .sort()
+        .at(-1);
+    return {
+        stack,
+        kubernetesVersion: plan.kubernetesVersion,
+        endpoint: plan.endpoint,
+        ...(throughEndpoint.length > 0 && { endpointReady: throughEndpoint.includes("200") }),
+        ...(plan.virtualIp && { virtualIp: plan.virtualIp.address }),
+        ...(casEnd && { casEnd: dateOf(casEnd) }),
+        ...(lastSnapshot && { lastSnapshot }),
+        hosts: asked.map((host) => hostStatusOf(host, nodes)),
+        unknownMembers: membersOf(answers).filter((name) => !asked.some((host) => host.name === name)),
+        unknownNodes: nodes.map(({ name }) => name).filter((name) => !asked.some((host) => host.name === name)),
+    };
+}
+
+/** Names of all etcd members. One that has never started has no name. */
+function membersOf(answers: HostAnswer[]): string[] {
+    const [listed] = answers.flatMap(({ facts }) => facts["etcd-members"] || []);
+    const { members = [] } = listed?.startsWith("{") ? JSON.parse(listed) : {};
+    return members.map(({ name }: { name?: string }) => name || "(without a name)");
+}
+
+function hostStatusOf(host: AskedHost, nodes: NodeAnswer[]): HostStatus {
+    const { name, role, address } = host;
+    const node = nodes.find((one) => one.name === name);
+    const common = { name, role, address, ...(node && host.node && { node: nodeStatusOf(node, host.node) }) };
+    if ("silent" in host) {
+        return { ...common, silent: host.silent, stoppedUnits: [], disabledUnits: [], faults: [], differences: [] };
+    }
+    const { facts } = host.answer;
+    return {
+        ...common,
+        ...(facts.membership && { membership: facts.membership as HostStatus["membership"] }),
+        ...(facts["api-server"] && { apiServerReady: facts["api-server"] === "200" }),
+        ...(facts.endpoint && { endpointReady: facts.endpoint === "200" }),
+        ...(facts["etcd-health"] !== undefined && { etcd: etcdOf(host.answer) }),
+        ...(facts.backends !== undefined && {
+            loadBalancer: {
+                backends: wordsOf(facts.backends),
+                down: wordsOf(facts["backends-down"]),
+                forwards: facts.forwards === "200",
+                hasVirtualIp: facts["virtual-ip"] === "yes",
+            },
+        }),
+        ...(facts["certificates-end"] && { certificatesEnd: dateOf(facts["certificates-end"]) }),
+        stoppedUnits: wordsOf(facts.stopped),
+        disabledUnits: wordsOf(facts.disabled),
+        faults: host.answer.faults,
+        differences: host.answer.differences,
+        ...(facts.reboot !== undefined && { reboot: wordsOf(facts.reboot) }),
+    };
+}
+
+function nodeStatusOf(node: NodeAnswer, wanted: WantedNode): NodeStatus {
+    const { version, cordoned, conditions } = node;
+    return { version, cordoned, conditions, differences: nodeDifferences(node, wanted) };
+}
+
+/** Source: https://etcd.io/docs/v3.6/metrics/; etcd's /health, `reason` */
+function etcdOf({ facts }: HostAnswer): EtcdStatus {
+    const { health, reason } = JSON.parse(facts["etcd-health"] || "{}");
+    const slow = health === undefined && facts.etcd_server_has_leader !== undefined;
+    return {
+        answers: health !== undefined || slow,
+        ...(slow && { slow }),
+        hasLeader: facts.etcd_server_has_leader === "1",
+        isLeader: facts.etcd_server_is_leader === "1",
+        size: Number(facts.etcd_mvcc_db_total_size_in_bytes ?? 0),
+        quota: Number(facts.etcd_server_quota_backend_bytes ?? 0),
+        ...(health !== "true" && reason && { alarm: reason }),
+        snapshotFailed: (facts["snapshot-result"] ?? "success") !== "success",
+    };
+}
+
+/** @param seconds since 1970 */
+const dateOf = (seconds: string) => new Date(Number(seconds) * 1000).toISOString().replace(".000Z", "Z");

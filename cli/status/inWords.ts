@@ -1,0 +1,76 @@
+import type { Finding } from "../findings";
+import { findingsInWords, worstOf } from "../findings";
+import { table } from "../table";
+import type { ClusterStatus, EtcdStatus, HostStatus } from "./clusterStatus";
+
+export const titles = ["host", "", "role", "state", "version", "etcd", "certificates"];
+
+/** Renders one screen: the cluster, a table of its hosts, then the problems. Healthy workers share one line. */
+export function inWords(status: ClusterStatus, problems: Map<string, Finding[]>): string {
+    const { hosts } = status;
+    const isCalm = ({ name, role }: HostStatus) => role === "worker" && worstOf(problems.get(name)) === "green";
+    const calm = hosts.filter(isCalm);
+    const single = calm.length > 1 ? hosts.filter((host) => !isCalm(host)) : hosts;
+    const rows = single.map((host) => hostRow(host.name, host, worstOf(problems.get(host.name))));
+    if (single !== hosts) {
+        rows.push(hostRow(`${calm[0].name} … ${calm.at(-1)?.name} (${calm.length})`, calm[0], "green"));
+    }
+    return [
+        headingOf(status),
+        "",
+        table(titles, rows),
+        ...(problems.size > 0 ? ["", ...findingsInWords(problems)] : []),
+    ]
+        .join("\n")
+        .trimEnd();
+}
+
+/** Describes the cluster in one line. */
+export function headingOf(status: ClusterStatus): string {
+    const { stack, kubernetesVersion, endpoint, endpointReady, casEnd, lastSnapshot } = status;
+    const answer = endpointReady === undefined ? "" : endpointReady ? ", ready" : ", not ready";
+    const cas = casEnd ? `, CAs until ${dateOf(casEnd)}` : "";
+    const snapshot = lastSnapshot ? `, last snapshot ${lastSnapshot.slice(0, 16).replace("T", " ")} UTC` : "";
+    return `Stack ${stack}: Kubernetes ${kubernetesVersion}, endpoint ${endpoint}${answer}${cas}${snapshot}`;
+}
+
+/** Cells of a table for a host. */
+export function hostRow(title: string, host: HostStatus, level: string): string[] {
+    const { role, node, etcd, certificatesEnd, loadBalancer } = host;
+    return [
+        title,
+        level,
+        role.replace("-", " "),
+        loadBalancer?.hasVirtualIp ? `${stateOf(host)}, has the virtual IP address` : stateOf(host),
+        node?.version ?? "",
+        etcd ? etcdInWords(etcd) : "",
+        certificatesEnd ? `until ${dateOf(certificatesEnd)}` : "",
+    ];
+}
+
+function etcdInWords({ answers, hasLeader, isLeader, size }: EtcdStatus): string {
+    if (!answers) {
+        return "does not answer";
+    }
+    return hasLeader ? `${isLeader ? "leader" : "member"}, ${Math.ceil(size / 1024 ** 2)} MiB` : "no leader";
+}
+
+/** The state of a host in a few words. */
+export function stateOf({ silent, role, loadBalancer, node, membership }: HostStatus): string {
+    if (silent !== undefined) {
+        return "does not answer";
+    }
+    if (membership === "none") {
+        return role === "load-balancer" ? "not installed" : "not joined";
+    }
+    if (loadBalancer) {
+        const up = loadBalancer.backends.length - loadBalancer.down.length;
+        return `forwards to ${up} of ${loadBalancer.backends.length} masters`;
+    }
+    if (node) {
+        return `${node.conditions.includes("Ready") ? "Ready" : "NotReady"}${node.cordoned ? ", cordoned" : ""}`;
+    }
+    return membership !== "joined" ? "not joined" : role === "etcd" ? "runs" : "joined";
+}
+
+const dateOf = (time: string) => time.slice(0, 10);

@@ -1,0 +1,63 @@
+/** What a host said (hosts/status/status.sh). */
+export interface HostAnswer {
+    /** By key: membership, stopped, reboot, backends, etcd-health, etcd_server_is_leader, api-server … */
+    facts: Record<string, string>;
+    /** What could not be read on the host. */
+    faults: { words: string; advice: string }[];
+    /** Settings that differ from what the steps have set up: files, kernel settings, programs. */
+    differences: Difference[];
+    /** Nodes of the cluster. Only a master whose API server answers lists them. */
+    nodes: NodeAnswer[];
+}
+
+export interface Difference {
+    kind: "changed" | "missing" | "new";
+    /** Path: "/etc/kubernetes/manifests/etcd.yaml", "/proc/sys/net/ipv4/ip_forward". */
+    setting: string;
+}
+
+export interface NodeAnswer {
+    name: string;
+    /** Without "v": "1.37.2". */
+    version: string;
+    cordoned: boolean;
+    /** "KEY=VALUE" */
+    labels: string[];
+    /** "KEY=VALUE:EFFECT", "KEY:EFFECT" */
+    taints: string[];
+    /** Conditions that are true: "Ready", "DiskPressure" … */
+    conditions: string[];
+}
+
+export function parseAnswer(stdout: string): HostAnswer {
+    const answer: HostAnswer = { facts: {}, faults: [], differences: [], nodes: [] };
+    for (const line of stdout.split("\n")) {
+        const [kind, name, value = "", ...rest] = line.split("\t");
+        if (kind === "fact") {
+            answer.facts[name] = value;
+        } else if (kind === "fault") {
+            answer.faults.push({ words: name, advice: value });
+        } else if (kind === "node") {
+            const [cordoned, labels = "", taints = "", ...conditions] = rest;
+            answer.nodes.push({
+                name,
+                version: value.replace(/^v/, ""),
+                cordoned: cordoned !== "",
+                labels: wordsOf(labels),
+                taints: wordsOf(taints),
+                conditions,
+            });
+        } else if (kind === "changed" || kind === "missing" || kind === "new") {
+            answer.differences.push({ kind, setting: name });
+        }
+    }
+    return answer;
+}
+
+/** Splits a list. An empty text is an empty list. */
+export const wordsOf = (text = "") => text.split(" ").filter(Boolean);
+
+export function differenceInWords({ kind, setting }: Difference): string {
+    const words = { changed: "was changed", missing: "was removed", new: "was added" };
+    return `${setting} ${words[kind]}, but not by pulumi up`;
+}

@@ -1,0 +1,50 @@
+import { strict as assert } from "node:assert";
+import { spawnSync } from "node:child_process";
+import { version } from "../../package.json";
+import { projectFolder } from "../../toolchain/projectState";
+
+describe("kubeadm-ha", () => {
+    const run = (line: string) =>
+        spawnSync(process.execPath, ["--require=tsx/cjs", "cli/main.ts", ...line.split(" ").filter(Boolean)], {
+            cwd: projectFolder,
+            encoding: "utf8",
+            env: { PATH: "" },
+        });
+
+    it("prints its version", () => {
+        const { status, stdout } = run("--version");
+        assert.deepEqual([status, stdout], [0, `${version}\n`]);
+    });
+
+    it("lists its commands, and each answers --help without a Pulumi CLI", () => {
+        const { status, stdout } = run("");
+        assert.equal(status, 0);
+        const names = [...stdout.matchAll(/^ {2}([a-z-]+) \[options\]/gm)].map(([, name]) => name);
+        assert.ok(names.includes("status"), stdout);
+        for (const name of names) {
+            const help = run(`${name} --help`);
+            assert.equal(help.status, 0, help.stderr);
+            assert.match(help.stdout, new RegExp(`^Usage: npm run ${name} `));
+            assert.equal(help.stdout.includes("--json "), !["init", "recover"].includes(name), name);
+        }
+    });
+
+    for (const [line, status, words] of [
+        ["recover --snapshot one --all-lost", 1, /'--all-lost' cannot be used with option '--snapshot/],
+        ["recover --from m1 --all-lost", 1, /'--all-lost' cannot be used with option '--from/],
+        ["recover --yes", 1, /--from, --snapshot or --all-lost is missing/],
+        ["snapshot --test --key", 1, /'--key' cannot be used with option '--test'/],
+        ["status --json --svg", 2, /'--json' cannot be used with option '--svg'/],
+        ["check --jsno", 2, /Did you mean --json\?/],
+        ["cis extra", 2, /too many arguments/],
+        ["statsu", 1, /Did you mean status\?/],
+        ["status", 2, /There is no Pulumi CLI on the PATH/],
+        ["snapshot --cwd no-such-folder", 1, /no-such-folder/],
+    ] as const) {
+        it(`refuses ${line} with status ${status}`, () => {
+            const result = run(line);
+            assert.match(result.stderr, words);
+            assert.deepEqual([result.status, result.stdout], [status, ""]);
+        });
+    }
+});
