@@ -1,4 +1,5 @@
 import { clusterType, loadBalancerType, pkiType } from "../../components/pulumi/clusterTypes";
+import { nameInUrn } from "../../components/pulumi/nameInUrn";
 import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
 import { stepTypes } from "../../components/pulumi/pluginTypes";
 
@@ -36,7 +37,7 @@ export function withoutNodes(exported: string, cluster: string, names: string[])
     const nodes = names.map((name) => `${cluster}-${name}`);
     const isOf = (urn: string, ends: string[]) =>
         nodes.some((node) => ends.some((end) => urn.endsWith(`::${node}${end}`)));
-    return without(exported, ({ urn, type, parent = "" }, parentType) => {
+    return without(exported, cluster, ({ urn, type, parent = "" }, parentType) => {
         if (isLabelOf(urn, cluster, names)) {
             return true;
         }
@@ -65,8 +66,8 @@ export function withoutCluster(exported: string, cluster: string): string {
     const records = [`::${cluster}-init-host`, `::${cluster}-etcd-init-host`];
     return without(
         exported,
+        cluster,
         ({ urn, type }) =>
-            urn.includes(`${clusterType}$`) &&
             urn.includes(`::${cluster}-`) &&
             !urn.includes(`${pkiType}$`) &&
             (stepTypes.includes(type) ||
@@ -84,6 +85,7 @@ export function withoutControlPlane(exported: string, cluster: string, masters: 
     const initialized = [`::${cluster}-init-host`, `::${cluster}-first-master-found`];
     return without(
         exported,
+        cluster,
         ({ urn, type }, parentType = "") =>
             (stepTypes.includes(type) && [masterType, loadBalancerType].includes(parentType)) ||
             initialized.some((one) => urn.endsWith(one)) ||
@@ -96,13 +98,23 @@ function isLabelOf(urn: string, cluster: string, names: string[]): boolean {
     return names.some((name) => urn.endsWith(`::${cluster}-addons-${name}-labels`));
 }
 
-/** Removes resources from a state, and all references to them. */
-function without(exported: string, isDropped: (resource: Resource, parentType?: string) => boolean): string {
+/** Removes resources below a cluster's component from a state, and all references to them. */
+function without(
+    exported: string,
+    cluster: string,
+    isDropped: (resource: Resource, parentType?: string) => boolean,
+): string {
     const state = JSON.parse(exported) as { deployment: { resources: Resource[] } };
     const { resources } = state.deployment;
-    const types = new Map(resources.map(({ urn, type }) => [urn, type]));
+    const byUrn = new Map(resources.map((one) => [one.urn, one]));
+    const isInCluster = ({ parent = "" }: Resource): boolean => {
+        const above = byUrn.get(parent);
+        return above !== undefined && (above.type === clusterType ? nameInUrn(parent) === cluster : isInCluster(above));
+    };
     const dropped = new Set(
-        resources.filter((one) => isDropped(one, types.get(one.parent ?? ""))).map(({ urn }) => urn),
+        resources
+            .filter((one) => isInCluster(one) && isDropped(one, byUrn.get(one.parent ?? "")?.type))
+            .map(({ urn }) => urn),
     );
     const left = (urns: string[]) => urns.filter((urn) => !dropped.has(urn));
     state.deployment.resources = resources

@@ -117,7 +117,7 @@ describe("stack state for a recovery", () => {
     it("keeps the workers if only the control plane is forgotten", () => {
         const labels = (name: string) => {
             const type = "kubernetes:core/v1:NodePatch";
-            return { urn: urn(`${cluster}$addons$${type}`, `prod-addons-${name}-labels`), type };
+            return { urn: urn(`${cluster}$addons$${type}`, `prod-addons-${name}-labels`), type, parent: root };
         };
         const worker = prepared(w1, "w1", "sh -c 'read -r s'", "ARCHIVE");
         const all = [...resources, worker, labels("m2"), labels("w1")];
@@ -130,6 +130,27 @@ describe("stack state for a recovery", () => {
         );
         assert.ok(left.some((part) => part.urn === labels("w1").urn));
         assert.ok(!left.some((part) => part.urn === labels("m2").urn));
+    });
+
+    describe("with a second cluster whose name begins with that of the first", () => {
+        const other: Part[] = JSON.parse(
+            JSON.stringify(resources)
+                .replaceAll('::prod"', '::prod-eu"')
+                .replace(/::prod-(?!eu")/g, "::prod-eu-"),
+        );
+        const both = JSON.stringify({ version: 3, deployment: { resources: [...resources, ...other] } });
+        const changes: Record<string, (state: string) => string> = {
+            "the cluster": (state) => withoutCluster(state, "prod"),
+            "the control plane": (state) => withoutControlPlane(state, "prod", ["m1", "m2", "m3"]),
+            "a node with the same full name": (state) => withoutNodes(state, "prod", ["m2", "eu-m1"]),
+        };
+        for (const [forgotten, change] of Object.entries(changes)) {
+            it(`keeps the second whole if ${forgotten} is forgotten`, () => {
+                const alone: Part[] = JSON.parse(change(exported)).deployment.resources;
+                assert.ok(alone.length < resources.length);
+                assert.deepEqual(JSON.parse(change(both)).deployment.resources, [...alone, ...other]);
+            });
+        }
     });
 
     it("does not change if no master is dropped", () => {
