@@ -67,6 +67,7 @@ export const subjects: Record<string, string[]> = {
     mistakes: ["hosts/step", "hosts/lib/core", "hosts/lib/node/retained-data.sh", "components/ssh"],
     otherClusters: ["hosts/lib/core/cluster-id.sh", "hosts/lib/node/identity.sh", "hosts/lib/node/state.sh"],
     ownLoadBalancer: ["examples/load-balancer", "hosts/lib/control-plane/traffic.sh"],
+    ownProgram: ["cli/stack", "cli/recover", "cli/snapshot"],
     package: ["package", "components/cluster/cluster.ts", "components/addons"],
     packages: ["hosts/lib/packages"],
     recover: ["cli/recover", "cli/stack", "hosts/steps/recover.sh", "hosts/lib/etcd/single-member.sh"],

@@ -6,6 +6,7 @@ export const scenarios: Record<string, string> = {
     packages: "Packages from apt repositories, and from a bundle over HTTP",
     install: "A new project with the npm package",
     package: "Programs with a Helm chart, with their own machines, and in other languages",
+    ownProgram: "`status`, `cis`, `snapshot` and `recover` for one of two clusters in your own program",
     leaving: "Remove masters and workers, also against a disruption budget",
     replacing: "Replace running and lost masters. Removals that would cost the quorum are refused",
     takenBack: "A failed join, a deleted Node, and a reinstalled host",

@@ -153,7 +153,10 @@ export function onlyCluster(clusters: ClusterInState[]): ClusterInState {
 }
 
 function namesOf(clusters: ClusterInState[]): string {
-    return clusters.map(({ name }) => name).join(", ");
+    return clusters
+        .map(({ name }) => name)
+        .sort()
+        .join(", ");
 }
 
 function parsed(text = ""): unknown {

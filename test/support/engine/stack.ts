@@ -118,6 +118,13 @@ export class TestStack {
         }
     }
 
+    /** Sets the configuration of a program with settings of its own, by their names without the project. */
+    configureOwn(settings: Record<string, unknown>): void {
+        const file = join(this.programFolder, `Pulumi.${this.name}.yaml`);
+        const { encryptionsalt } = parse(readFileSync(file, "utf8"));
+        writeFileSync(file, stringify({ encryptionsalt, config: settings }, { aliasDuplicateObjects: false }));
+    }
+
     up(): Run {
         return this.pulumi(["up", ...unattended]);
     }
@@ -224,7 +231,8 @@ export class TestStack {
         return { status: status ?? 1, output };
     }
 
-    private command(name: string, ...args: string[]) {
+    /** Runs a command of kubeadm-ha for this stack. */
+    command(name: string, ...args: string[]) {
         const [program, ...rest] = this.script(name, args);
         const run = spawnSync(program, rest, { env: this.environment(), encoding: "utf8" });
         return { ...run, status: run.status ?? 1 };
