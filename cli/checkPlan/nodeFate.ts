@@ -1,5 +1,6 @@
 import { workerType } from "../../components/pulumi/nodeTypes";
-import type { Part } from "./part";
+import { kinds } from "../../components/pulumi/resourceNames";
+import { ofKinds, type Part } from "./part";
 import type { PlannedResource } from "./plan";
 
 /** What a plan does to a node or an etcd member. */
@@ -14,9 +15,6 @@ export type NodeFate =
     | "is replaced"
     | "stays";
 
-/** Resources that make a host a node or a member. Deleting one removes the host from the cluster. */
-const membership = /-(host|join|node|leave|join-etcd|leave-etcd|reset)$/;
-
 /** Operations that keep a resource. Every other operation, known or unknown, counts as a removal. */
 const keeping = ["same", "create", "update", "read", "refresh", "import"];
 
@@ -24,14 +22,15 @@ export function isKept({ operation }: PlannedResource): boolean {
     return keeping.includes(operation);
 }
 
-export function nodeFate({ type, component, resources }: Part): NodeFate {
-    if (resources.some(({ name, operation }) => name.endsWith("-forget") && operation === "create")) {
+export function nodeFate(part: Part): NodeFate {
+    const { type, component } = part;
+    if (ofKinds(part, kinds.removal).some(({ operation }) => operation === "create")) {
         return "is lost";
     }
-    const gone = resources.filter((resource) => membership.test(resource.name) && !isKept(resource));
+    const gone = ofKinds(part, kinds.membership).filter((resource) => !isKept(resource));
     // A worker's component says nothing: in a state before version 0.3.0, a worker that has joined can lack it.
     if (gone.length === 0 && (type === workerType || !component || isKept(component))) {
-        const made = type === workerType ? resources.find(({ name }) => name.endsWith("-join")) : component;
+        const made = type === workerType ? ofKinds(part, ["join"])[0] : component;
         return made?.operation === "create" ? "joins" : "stays";
     }
     if (gone.length > 0 && gone.every(({ retained }) => retained)) {

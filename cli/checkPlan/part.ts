@@ -1,9 +1,8 @@
 import { clusterType, externalEtcdType, pkiType } from "../../components/pulumi/clusterTypes";
 import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
 import { stepTypes } from "../../components/pulumi/pluginTypes";
+import { type Kind, kindOf, workerOf } from "../../components/pulumi/resourceNames";
 import type { PlannedResource } from "./plan";
-
-const workerStep = /(?<!-store-snapshots)-(host|node|(leave-)?hold|join|drain(-hold)?|containerd)$/;
 
 /** One part of a cluster that a plan changes: a node, an etcd member, the PKI, the initialization … */
 export interface Part {
@@ -33,10 +32,10 @@ export function partsOf(plan: PlannedResource[]): Part[] {
         const top = types[cluster + 1] === externalEtcdType && types[cluster + 2] === etcdMemberType ? 2 : 1;
         const below = cluster < 0 ? undefined : (types[cluster + top] ?? clusterType);
         const isStep = below !== undefined && stepTypes.includes(below);
-        const ofWorker = isStep && workerStep.test(name);
-        const type = ofWorker ? workerType : isStep ? clusterType : below;
+        const worker = isStep ? workerOf(name) : undefined;
+        const type = worker ? workerType : isStep ? clusterType : below;
         const isComponent = !isStep && types.length === cluster + top + 1;
-        const nodeName = ofWorker ? name.replace(workerStep, "") : isComponent ? name : parent;
+        const nodeName = worker ?? (isComponent ? name : parent);
         const node = isNodeType(type) ? nodeName : undefined;
         const key = `${node ? 0 : 1} ${node ?? ""} ${type ?? ""}`;
         const part = parts.get(key) ?? { type, node, resources: [] };
@@ -48,6 +47,11 @@ export function partsOf(plan: PlannedResource[]): Part[] {
         }
     }
     return [...parts].sort(([one], [other]) => one.localeCompare(other, "en")).map(([, part]) => part);
+}
+
+/** The resources of a node or an etcd member that are of these kinds. */
+export function ofKinds({ node = "", resources }: Part, among: readonly Kind[]): PlannedResource[] {
+    return resources.filter(({ name }) => kindOf(name, node, among));
 }
 
 /** Whether this resource triggers the renewal of the masters' certificates (components/pki/renewalTrigger.ts). */

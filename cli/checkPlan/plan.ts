@@ -2,7 +2,8 @@ import { basename } from "node:path";
 import { z } from "zod";
 import { maintainedVersion } from "../../components/hostFiles/maintainCommand";
 import { clusterType } from "../../components/pulumi/clusterTypes";
-import { attemptSuffix, stashType, stepTypes } from "../../components/pulumi/pluginTypes";
+import { stashType, stepTypes } from "../../components/pulumi/pluginTypes";
+import { attemptSuffix } from "../../components/pulumi/resourceNames";
 
 const stepFiles = z.record(z.string(), z.unknown()).optional().catch(undefined);
 

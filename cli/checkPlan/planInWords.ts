@@ -1,7 +1,7 @@
 import { clusterType, foundingType, pkiType } from "../../components/pulumi/clusterTypes";
 import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
 import { isKept, nodeFate } from "./nodeFate";
-import { isRenewalClock, type Part } from "./part";
+import { isRenewalClock, ofKinds, type Part } from "./part";
 import type { Plan, PlannedResource } from "./plan";
 import { phaseOf } from "./rotation";
 import { upgradeOf } from "./upgrade";
@@ -49,7 +49,7 @@ function change(part: Part): string {
     if (upgrade) {
         return ` goes from Kubernetes ${upgrade.from} to ${upgrade.to} (rolling update)`;
     }
-    const differs = part.resources.some(({ name, changed }) => name.endsWith("-node") && changed.includes("command"));
+    const differs = ofKinds(part, ["node"]).some(({ changed }) => changed.includes("command"));
     return differs ? " gets new settings (rolling update)" : "";
 }
 

@@ -2,6 +2,7 @@ import { clusterType, loadBalancerType, pkiType } from "../../components/pulumi/
 import { nameInUrn } from "../../components/pulumi/nameInUrn";
 import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
 import { stepTypes } from "../../components/pulumi/pluginTypes";
+import { kindOf, kinds } from "../../components/pulumi/resourceNames";
 
 /** The fields that are read or changed here of a resource in the JSON of `pulumi stack export`. */
 interface Resource {
@@ -13,19 +14,6 @@ interface Resource {
     deletedWith?: string;
 }
 
-/** Endings of the names of a node's steps that are not in a component. */
-const stepsOfNode = [
-    "-host",
-    "-node",
-    "-hold",
-    "-leave-hold",
-    "-join",
-    "-drain",
-    "-drain-hold",
-    "-store-snapshots",
-    "-store-snapshots-hold",
-];
-
 /**
  * Returns a stack's state in which these nodes have been neither prepared nor joined, and are no load balancers. The next
  * `pulumi up` prepares and joins those that are in the configuration, and runs nothing on the others.
@@ -34,28 +22,13 @@ const stepsOfNode = [
  * @returns JSON for `pulumi stack import`
  */
 export function withoutNodes(exported: string, cluster: string, names: string[]): string {
-    const nodes = names.map((name) => `${cluster}-${name}`);
-    const isOf = (urn: string, ends: string[]) =>
-        nodes.some((node) => ends.some((end) => urn.endsWith(`::${node}${end}`)));
-    return without(exported, cluster, ({ urn, type, parent = "" }, parentType) => {
-        if (isLabelOf(urn, cluster, names)) {
-            return true;
-        }
-        switch (stepTypes.includes(type) ? parentType : undefined) {
-            case masterType:
-            case workerType:
-            case etcdMemberType:
-                return isOf(parent, [""]);
-            case loadBalancerType:
-                return isOf(parent, ["-lb"]);
-            default: // before version 0.3.0, most workers have no component
-                // Restored data may have to be encrypted again.
-                if (urn.endsWith(`::${cluster}-encryption`)) {
-                    return true;
-                }
-                return stepTypes.includes(type) && isOf(urn, stepsOfNode);
-        }
-    });
+    // Restored data may have to be encrypted again.
+    return without(
+        exported,
+        cluster,
+        (one, parentType) =>
+            nameInUrn(one.urn) === `${cluster}-encryption` || isOfNodes(one, parentType, cluster, names),
+    );
 }
 
 /**
@@ -86,23 +59,36 @@ export function withoutControlPlane(exported: string, cluster: string, masters: 
     return without(
         exported,
         cluster,
-        ({ urn, type }, parentType = "") =>
-            (stepTypes.includes(type) && [masterType, loadBalancerType].includes(parentType)) ||
-            initialized.some((one) => urn.endsWith(one)) ||
-            isLabelOf(urn, cluster, masters),
+        (one, parentType) =>
+            (stepTypes.includes(one.type) && [masterType, loadBalancerType].includes(parentType)) ||
+            initialized.some((end) => one.urn.endsWith(end)) ||
+            isOfNodes(one, parentType, cluster, masters),
     );
 }
 
-/** Checks for the labels of a Node. Without the node's join, their deletion would create the Node again. */
-function isLabelOf(urn: string, cluster: string, names: string[]): boolean {
-    return names.some((name) => urn.endsWith(`::${cluster}-addons-${name}-labels`));
+/** Checks for the steps of these nodes, and their labels. Without the join, deleting those would create the Node again. */
+function isOfNodes(
+    { urn, type, parent = "" }: Resource,
+    parentType: string,
+    cluster: string,
+    names: string[],
+): boolean {
+    return names.some((name) => {
+        const node = `${cluster}-${name}`;
+        if (!stepTypes.includes(type)) {
+            return nameInUrn(urn) === `${cluster}-addons-${name}-labels`;
+        }
+        return [masterType, workerType, etcdMemberType, loadBalancerType].includes(parentType)
+            ? nameInUrn(parent) === (parentType === loadBalancerType ? `${node}-lb` : node)
+            : kindOf(nameInUrn(urn), node, [...kinds.ofWorker, ...kinds.outside]);
+    });
 }
 
 /** Removes resources below a cluster's component from a state, and all references to them. */
 function without(
     exported: string,
     cluster: string,
-    isDropped: (resource: Resource, parentType?: string) => boolean,
+    isDropped: (resource: Resource, parentType: string) => boolean,
 ): string {
     const state = JSON.parse(exported) as { deployment: { resources: Resource[] } };
     const { resources } = state.deployment;
@@ -113,7 +99,7 @@ function without(
     };
     const dropped = new Set(
         resources
-            .filter((one) => isInCluster(one) && isDropped(one, byUrn.get(one.parent ?? "")?.type))
+            .filter((one) => isInCluster(one) && isDropped(one, byUrn.get(one.parent ?? "")?.type ?? ""))
             .map(({ urn }) => urn),
     );
     const left = (urns: string[]) => urns.filter((urn) => !dropped.has(urn));

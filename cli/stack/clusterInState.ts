@@ -12,6 +12,7 @@ import {
 import { nameInUrn } from "../../components/pulumi/nameInUrn";
 import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
 import { stepTypes } from "../../components/pulumi/pluginTypes";
+import { type Kind, kindOf, resourceName, workerOf } from "../../components/pulumi/resourceNames";
 import { type Elevation, elevationOf } from "../../components/ssh/sudo";
 
 type Connection = types.input.remote.ConnectionArgs;
@@ -68,7 +69,8 @@ interface Resource {
 export function clustersInState(exported: string): ClusterInState[] {
     const { resources = [] } = (JSON.parse(exported) as { deployment: { resources?: Resource[] } }).deployment;
     const childrenOf = (urn: string) => resources.filter(({ parent }) => parent === urn);
-    const hasStep = (part: Resource, step: string) => childrenOf(part.urn).some(({ urn }) => urn.endsWith(`-${step}`));
+    const hasStep = (part: Resource, step: Kind) =>
+        childrenOf(part.urn).some(({ urn }) => kindOf(nameInUrn(urn), nameInUrn(part.urn), [step]));
     return resources
         .filter(({ type }) => type === clusterType)
         .map(({ urn, outputs }) => {
@@ -80,7 +82,7 @@ export function clustersInState(exported: string): ClusterInState[] {
                 .find((one) => nameInUrn(one.urn) === `${cluster}-id`)?.outputs?.result;
             const withId = (host: HostInState): HostInState =>
                 id === undefined ? host : { ...host, clusterId: revealed(id) as string };
-            const host = (part: Resource, step: string) => {
+            const host = (part: Resource, step: Kind) => {
                 const found = hostOf(
                     cluster,
                     nameInUrn(part.urn).slice(cluster.length + 1),
@@ -144,15 +146,13 @@ interface StepState {
 function workersOf(cluster: string, parent: string, resources: Resource[]): HostInState[] {
     const groups = resources.filter((one) => one.parent === parent && one.type === workerType).map(({ urn }) => urn);
     const steps = resources.filter((one) => one.parent && [parent, ...groups].includes(one.parent));
-    const name = (step: Resource) => nameInUrn(step.urn).slice(cluster.length + 1, -"-host".length);
-    return steps
-        .filter(({ urn, type }) => stepTypes.includes(type) && urn.endsWith("-host"))
-        .flatMap((step) => hostOf(cluster, name(step), steps, "host") ?? []);
+    const nodes = steps.flatMap(({ urn, type }) => (stepTypes.includes(type) && workerOf(nameInUrn(urn))) || []);
+    return [...new Set(nodes)].flatMap((node) => hostOf(cluster, node.slice(cluster.length + 1), steps, "host") ?? []);
 }
 
 /** @param step name of a step on the host that is in every state, with a command for its deletion */
-function hostOf(cluster: string, name: string, steps: Resource[], step: string): HostInState | undefined {
-    const found = steps.find(({ urn }) => nameInUrn(urn) === `${cluster}-${name}-${step}`);
+function hostOf(cluster: string, name: string, steps: Resource[], step: Kind): HostInState | undefined {
+    const found = steps.find(({ urn }) => nameInUrn(urn) === resourceName(cluster, name, step));
     const state = revealed({ ...found?.inputs, ...found?.outputs }) as Partial<StepState>;
     const { connection, create, delete: last, stdin = "", lastStdin = stdin } = state;
     const command = create ?? last;

@@ -101,9 +101,9 @@ export class EtcdMember extends pulumi.ComponentResource {
         const endpoints = others.map(({ endpoint }) => endpoint);
         // It stays until the host has joined, for the case that it has to leave before that.
         const file = { ...listFile("etcd-peers", endpoints), path: "/var/lib/kubeadm-ha/etcd-peers" };
-        const { cluster, host, pki } = this.args;
+        const { host, pki } = this.args;
         const files = pki.clusterFile.apply((clusterFile) => [clusterFile, file]);
-        const joined = this.host.stepOnce(`${cluster}-${host.name}-join-etcd`, "join-etcd", files, {
+        const joined = this.host.stepOnce(this.host.resourceName("join-etcd"), "join-etcd", files, {
             parent: this,
             dependsOn: after,
             joins: true,

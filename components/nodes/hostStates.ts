@@ -3,6 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { type Place, placesOf } from "../hostFiles/places";
 import { hostStateType } from "../pulumi/pluginTypes";
+import { resourceName } from "../pulumi/resourceNames";
 import type { SshAccess } from "../ssh/sshAccess";
 import type { Elevation } from "../ssh/sudo";
 
@@ -43,7 +44,7 @@ export function watchHosts(
             connection: pulumi.secret(access.connection(name)),
             elevation: pulumi.secret(access.elevation(name)),
         };
-        repairs[name] = new HostState(`${cluster}-${name}-state`, inputs, opts).repairs;
+        repairs[name] = new HostState(resourceName(cluster, name, "state"), inputs, opts).repairs;
     }
     return repairs;
 }

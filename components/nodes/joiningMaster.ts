@@ -41,9 +41,9 @@ export class JoiningMaster extends ClusterNode {
      * @param after the same step on other masters
      */
     stage(after: pulumi.Resource[]): HostStep {
-        const { cluster, plan, host } = this.args;
+        const { plan } = this.args;
         const command = ["stage", plan.kubernetesVersion, ...packagesDigest(plan)].join(" ");
-        return this.host.stepOfLiving(`${cluster}-${host.name}-stage`, command, {
+        return this.host.stepOfLiving(this.host.resourceName("stage"), command, {
             parent: this,
             dependsOn: [this.prepared, ...after],
         });

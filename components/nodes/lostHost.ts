@@ -4,6 +4,7 @@ import { nodeAddress } from "../../config/schema/nodeAddress";
 import type { DeliveredFile } from "../hostFiles/delivery";
 import { shellSettings } from "../hostFiles/hostSettings";
 import { etcdMemberType, formerIdentity, masterType, workerType } from "../pulumi/nodeTypes";
+import { resourceName } from "../pulumi/resourceNames";
 import type { Host, StepOptions } from "../ssh/host";
 import type { HostStep } from "../ssh/hostStep";
 import { pluginRunner, type StepRunner } from "../ssh/stepRunner";
@@ -43,12 +44,13 @@ export class LostHost {
 
     constructor({ cluster, host, survivor, step, files, after }: LostHostArgs, opts: pulumi.ComponentResourceOptions) {
         const name = `${cluster}-${host.name}`;
+        const named = (kind: string) => resourceName(cluster, host.name, kind);
         const { role } = host;
         this.revoked = host.revoked;
         const parent = new NodeComponent(types[role], name, opts);
         for (const resource of [...last[role], "hold", "leave-hold"]) {
             const aliases = formerIdentity(role, name, resource);
-            keepWithoutCommands(`${name}-${resource}`, host.name, { parent, aliases }, survivor.runner);
+            keepWithoutCommands(named(resource), host.name, { parent, aliases }, survivor.runner);
         }
         const settings = {
             LOST_NODE: host.name,
@@ -58,7 +60,7 @@ export class LostHost {
         const whom = { path: "/run/kubeadm-ha/forget.conf", mode: "0600", content: shellSettings(settings) };
         const all = pulumi.output(files).apply((others) => [whom, ...others]);
         this.forget = (resource, dependsOn) =>
-            survivor.stepOnce(`${name}-${resource}`, step, pulumi.secret(all), { parent, dependsOn });
+            survivor.stepOnce(named(resource), step, pulumi.secret(all), { parent, dependsOn });
         // A revoked host may already have been removed as a lost one. A different name makes the step run again.
         this.forgotten = this.forget(host.revoked ? "revoke" : "forget", after);
     }

@@ -132,8 +132,7 @@ export abstract class ClusterNode extends NodeComponent {
      * @param after all nodes have joined, and the earlier nodes are upgraded
      */
     upgradeContainerd(after: pulumi.Resource[]): HostStep {
-        const resource = `${this.args.cluster}-${this.config.name}-containerd`;
-        return this.host.stepOnce(resource, "maintain", this.maintainFiles(), {
+        return this.host.stepOnce(this.host.resourceName("containerd"), "maintain", this.maintainFiles(), {
             parent: this,
             dependsOn: after,
         });
@@ -181,7 +180,7 @@ export abstract class ClusterNode extends NodeComponent {
      * @param after the initialization of the cluster, and other steps before a new node joins
      */
     join(after: pulumi.Resource[]): HostStep {
-        const { cluster, host, pki } = this.args;
+        const { host, pki } = this.args;
         const files = pulumi
             .all([pki.clusterFile, this.kind.identity, this.kind.joinFiles ?? [], pki.identities.servingFiles(host)])
             .apply(([clusterFile, content, joinFiles, serving]) => [
@@ -190,7 +189,7 @@ export abstract class ClusterNode extends NodeComponent {
                 ...joinFiles,
                 ...serving,
             ]);
-        const joined = this.host.stepOnce(`${cluster}-${host.name}-join`, "join", pulumi.secret(files), {
+        const joined = this.host.stepOnce(this.host.resourceName("join"), "join", pulumi.secret(files), {
             ...this.optionsOf("join"),
             dependsOn: [this.prepared, ...after],
             joins: true,

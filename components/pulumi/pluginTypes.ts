@@ -9,6 +9,5 @@ export const unreachedFunction = "kubeadm-ha:index:unreached";
 export const commandType = "command:remote:Command";
 export const stepTypes = [commandType, hostStepType];
 
-/** Type and end of the name of the resource that records a Command's attempts (components/ssh/attempt.ts). */
+/** Type of the resource that records a Command's attempts (components/ssh/attempt.ts). */
 export const stashType = "pulumi:index:Stash";
-export const attemptSuffix = "-attempt";

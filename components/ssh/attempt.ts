@@ -2,8 +2,9 @@ import { createHash } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import { filesForPreview } from "../hostFiles/filesForPreview";
 import type { ResourceOutputs } from "../pulumi/lastOutputs";
-import { attemptSuffix, stashType } from "../pulumi/pluginTypes";
+import { stashType } from "../pulumi/pluginTypes";
 import { resolved } from "../pulumi/resolved";
+import { attemptSuffix } from "../pulumi/resourceNames";
 import type { StepArgs } from "./stepRunner";
 
 export interface Attempt {

@@ -1,6 +1,7 @@
 import { remote } from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import type { ResourceOutputs } from "../pulumi/lastOutputs";
+import { undoSuffix } from "../pulumi/resourceNames";
 import { recordAttempt } from "./attempt";
 import type { StepArgs, StepRunner } from "./stepRunner";
 
@@ -15,7 +16,7 @@ export function commandRunner(state: Promise<ResourceOutputs>): StepRunner {
     const runner: StepRunner = (name, step, opts) => {
         const { connection, delete: last, lastStdin, atomic } = step;
         if (step.deletesFailed && !atomic) {
-            const undo = runner(`${name}-undo`, { connection, delete: last, lastStdin }, { ...opts, aliases: [] });
+            const undo = runner(name + undoSuffix, { connection, delete: last, lastStdin }, { ...opts, aliases: [] });
             const rest = { ...step, delete: undefined, deletesFailed: false };
             return runner(name, rest, pulumi.mergeOptions(opts, { dependsOn: undo }));
         }

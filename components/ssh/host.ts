@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { type DeliveredFile, listFile, stepInput } from "../hostFiles/delivery";
 import { secretIfAny, withSecretsMarked } from "../pulumi/keepSecret";
 import { nameInUrn } from "../pulumi/nameInUrn";
+import { resourceName } from "../pulumi/resourceNames";
 import { allScripts, hostScripts, runStep, unpackAndRun } from "./hostScripts";
 import type { HostStep, HostStepArgs } from "./hostStep";
 import type { SshAccess } from "./sshAccess";
@@ -223,8 +224,8 @@ export class Host {
         return asRoot(runStep(step), this.elevation);
     }
 
-    private resourceName(step: string): string {
-        return `${this.args.cluster}-${this.name}-${step}`;
+    resourceName(step: string): string {
+        return resourceName(this.args.cluster, this.name, step);
     }
 
     private command(resource: string, commands: Commands, opts: pulumi.CustomResourceOptions): HostStep {

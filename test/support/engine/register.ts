@@ -19,6 +19,8 @@ interface Options {
     /** URNs, sorted. */
     dependencies: string[];
     protect: boolean;
+    /** URN. */
+    parent: string;
 }
 
 const privateKey = "-----BEGIN OPENSSH PRIVATE KEY-----";
@@ -108,6 +110,7 @@ function rememberOptions(): Map<string, Options> {
             ignoreChanges: request.getIgnorechangesList(),
             dependencies: [...request.getDependenciesList()].sort(),
             protect: request.getProtect(),
+            parent: request.getParent(),
         });
         register(request, ...rest);
     };
@@ -120,4 +123,5 @@ interface RegisterRequest {
     getIgnorechangesList(): string[];
     getDependenciesList(): string[];
     getProtect(): boolean;
+    getParent(): string;
 }
