@@ -79,7 +79,7 @@ describe("upgrade from apt repositories @long", function () {
         assert.ok(output.indexOf("m1: gets new packages") < output.indexOf("w1: gets new packages"), output);
         const now = await Promise.all(hosts.map(containerdOf));
         now.forEach(({ version, held, process }, index) => {
-            assert.deepEqual({ version, held }, { version: "2.3.4-1", held: true });
+            assert.deepEqual({ version, held }, { version: "2.3.4-1~debian.12~bookworm", held: true });
             assert.notEqual(process, before[index].process);
         });
         assert.deepEqual(cluster.readyNodes(), hosts);
