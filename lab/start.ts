@@ -1,10 +1,10 @@
 import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { Command } from "commander";
 import { cacheRoot } from "../toolchain/cache";
 import { inWords } from "../toolchain/duration";
 import { ensure, pulumiPieces } from "../toolchain/ensure";
-import { helpIfAsked } from "../toolchain/parseRequest";
 import { pieceNamed, piecePlaces } from "../toolchain/piecePlaces";
 import { pieces } from "../toolchain/pieces";
 import { devStackFile, projectFolder, stateFolder } from "../toolchain/projectState";
@@ -17,9 +17,7 @@ import { preflight } from "./preflight";
 import { devLab } from "./registry";
 import { refuseMachine } from "./requirements";
 
-const usage = `Usage: npm start
-
-Creates a highly available cluster on this machine. It needs Linux and root.
+const description = `Creates a highly available cluster on this machine. It needs Linux and root.
 
   1. Checks the machine, and lists all problems.
   2. Downloads Pulumi and Kubernetes, or builds them, in ${cacheRoot()} (KUBEADM_HA_CACHE).
@@ -36,7 +34,7 @@ const toolchain = [...pulumiPieces, "lab-rootfs", "bundle"];
  * Can be run again at any time: existing parts stay as they are.
  */
 async function main(): Promise<void> {
-    helpIfAsked(usage);
+    new Command("npm start --").description(description).parse();
     const lab = Lab.open(devLab);
     checkMachine(lab);
     await stage("Toolchain", () => ensure(...toolchain));
