@@ -1,11 +1,10 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { cpus, totalmem } from "node:os";
 import { join } from "node:path";
-import { parseArgs } from "node:util";
+import { Argument, Command, Option } from "commander";
 import { table } from "../cli/table";
 import { inWords } from "../toolchain/duration";
 import { ensure, pulumiPieces } from "../toolchain/ensure";
-import { refuseTogether } from "../toolchain/parseRequest";
 import { projectFolder } from "../toolchain/projectState";
 import { runMain } from "../toolchain/runMain";
 import { createAndGrow } from "./createAndGrow";
@@ -42,54 +41,38 @@ const benches: Bench[] = [
     { name: "nothing", words: "time that npm start takes on an empty cache, as recorded here", run: fromNothing },
 ];
 
-const help = `npm run bench -- [NAME…]: measures, and writes docs/performance.md. Without a name, all:
-
-${table(
-    ["name", "what"],
-    benches.map(({ name, words }) => [name, words]),
-)}
-
-  --rounds N        how often each side is measured
-  --sizes N,N…      numbers of workers
-  --note TEXT       sets the note at the top of the page; an empty one removes it
-  --page            writes the page from earlier results, and measures nothing`;
+const program = new Command("npm run bench --")
+    .description("Measures, and writes docs/performance.md.")
+    .addArgument(new Argument("[names...]", "default: all").choices(benches.map(({ name }) => name)))
+    .option("--rounds <number>", "how often each side is measured", Number)
+    .option("--sizes <n,n…>", "numbers of workers", (sizes) => sizes.split(",").map(Number))
+    .option("--note <text>", "sets the note at the top of the page; an empty one removes it")
+    .addOption(new Option("--page", "only writes the page from earlier results").conflicts(["rounds", "sizes"]))
+    .addHelpText(
+        "after",
+        `\n${table(
+            ["name", "what"],
+            benches.map(({ name, words }) => [name, words]),
+        )}`,
+    )
+    .showHelpAfterError();
 
 const docs = join(projectFolder, "docs");
 const resultsFile = join(docs, "performance.json");
 
-async function main(): Promise<number> {
-    const { values, positionals: names } = parseArgs({
-        allowPositionals: true,
-        options: {
-            rounds: { type: "string" },
-            sizes: { type: "string" },
-            page: { type: "boolean" },
-            note: { type: "string" },
-            help: { type: "boolean" },
-        },
-    });
-    const known = names.every((name) => benches.some((bench) => bench.name === name));
-    if (values.help || !known) {
-        console.log(help);
-        return known ? 0 : 1;
-    }
-    refuseTogether(help, { page: values.page, rounds: values.rounds });
-    refuseTogether(help, { page: values.page, sizes: values.sizes });
-    const options: BenchOptions = {
-        rounds: values.rounds ? Number(values.rounds) : undefined,
-        sizes: values.sizes?.split(",").map(Number),
-    };
-    if (!values.page) {
+async function main(): Promise<void> {
+    const { page, note, ...options } = program.parse().opts<BenchOptions & { page?: true; note?: string }>();
+    const names = program.args;
+    if (!page) {
         await ensure(...pulumiPieces, "bundle", "lab-rootfs");
         for (const bench of benches.filter(({ name }) => names.length === 0 || names.includes(name))) {
             await runBench(bench, options);
         }
     }
-    if (values.note !== undefined) {
-        write({ ...readResults(), note: values.note || undefined });
+    if (note !== undefined) {
+        write({ ...readResults(), note: note || undefined });
     }
     writePage();
-    return 0;
 }
 
 async function runBench({ name, run }: Bench, options: BenchOptions): Promise<void> {

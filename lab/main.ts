@@ -1,3 +1,4 @@
+import { Command, Option } from "commander";
 import { ensure } from "../toolchain/ensure";
 import { runMain } from "../toolchain/runMain";
 import { Lab } from "./lab";
@@ -6,113 +7,66 @@ import { requireLabMachine } from "./requirements";
 import { type DebianRelease, debianReleases } from "./rootfs";
 import { statusTable } from "./statusTable";
 
-const help = `Hosts on this machine, to try a cluster on. Needs Linux and root.
+const program = new Command("npm run lab --")
+    .description(
+        `Hosts on this machine, to try a cluster on. Needs Linux and root.\n\nHosts: ${labHostNames.join(" ")}`,
+    )
+    .enablePositionalOptions()
+    .showHelpAfterError();
 
-  npm run lab -- up [HOST…]       switch hosts on and wait until they have booted
-                                  (default: ${defaultHosts.join(" ")})
-  npm run lab -- status           list the hosts and their state
-  npm run lab -- ssh HOST [CMD…]  a shell on a host, or a command
-  npm run lab -- stop HOST…       shut down cleanly
-  npm run lab -- crash HOST…      lose power; data on the disk is kept
-  npm run lab -- start HOST…      power on again
-  npm run lab -- cut HOST…        unplug the network cable
-  npm run lab -- heal HOST…       plug it in again
-  npm run lab -- down             remove everything, disks too
-
-  --lab NAME        a different lab than "dev", with its own addresses (default: $KUBEADM_HA_LAB)
-  --debian RELEASE  for \`up\`: Debian ${debianReleases.join(" or ")} on hosts that are created (default: ${debianReleases[0]})
-
-Hosts: ${labHostNames.join(" ")}`;
-
-/** A mistake on the command line. Its message includes the help. */
-class WrongUse extends Error {
-    constructor(mistake: string) {
-        super(`${mistake}\n\n${help}`);
-    }
+/** Options can be before and after the command. */
+function withOptions(command: Command): Command {
+    const debian = new Option(
+        "--debian <release>",
+        `for 'up': Debian on hosts that are created (default: ${debianReleases[0]})`,
+    );
+    return command
+        .option("--lab <name>", 'a different lab than "dev", with its own addresses (default: $KUBEADM_HA_LAB)')
+        .addOption(debian.choices(debianReleases.map(String)));
 }
 
-interface Request {
-    command: string;
-    lab: string | undefined;
-    debian: DebianRelease;
-    /** Hosts; for ssh, the host and the command to run there. */
-    rest: string[];
+function command(
+    usage: string,
+    summary: string,
+    run: (lab: Lab, args: string[], debian: DebianRelease) => Promise<void>,
+): Command {
+    return withOptions(program.command(usage).description(summary)).action(function (this: Command) {
+        const { lab, debian = debianReleases[0] } = this.optsWithGlobals();
+        return lab === ""
+            ? this.error("error: --lab needs a name")
+            : run(Lab.open(lab), this.args, Number(debian) as DebianRelease);
+    });
 }
 
-/**
- * Parses the command line. Options can be anywhere, but everything after the host of `ssh` belongs to the remote
- * command.
- */
-function parse(words: string[]): Request {
-    const request: Request = { command: "", lab: undefined, debian: debianReleases[0], rest: [] };
-    for (let i = 0; i < words.length; i++) {
-        const [option, value] = words[i].split("=", 2);
-        if (request.command === "ssh" && request.rest.length > 0) {
-            request.rest.push(words[i]);
-        } else if (option === "--lab") {
-            request.lab = value ?? words[++i];
-            if (!request.lab) {
-                throw new WrongUse("--lab needs a name.");
-            }
-        } else if (option === "--debian") {
-            request.debian = debianRelease(value ?? words[++i]);
-        } else if (option === "--help" || option === "-h") {
-            request.command = "help";
-        } else if (option.startsWith("-")) {
-            throw new WrongUse(`There is no option ${option}.`);
-        } else if (request.command === "") {
-            request.command = words[i];
-        } else {
-            request.rest.push(words[i]);
-        }
-    }
-    return request;
-}
-
-function debianRelease(given: string | undefined): DebianRelease {
-    const found = debianReleases.find((release) => `${release}` === given);
-    if (!found) {
-        throw new WrongUse(`--debian needs one of ${debianReleases.join(", ")}.`);
-    }
-    return found;
-}
-
-/** Function of each command. A number that it returns is the exit status. */
-const commands: Record<string, (lab: Lab, rest: string[], debian: DebianRelease) => Promise<unknown>> = {
-    up: async (lab, hosts, debian) => {
+withOptions(program);
+command(
+    "up [hosts...]",
+    `switch hosts on and wait until they have booted (default: ${defaultHosts.join(" ")})`,
+    async (lab, hosts, debian) => {
         requireLabMachine(lab.folder); // before a root file system is made, which takes minutes
         await ensure(`lab-rootfs@${debian}`);
         await lab.up(hosts.length > 0 ? hosts : defaultHosts, say, debian);
     },
-    status: async (lab) => say(describe(lab)),
-    ssh: (lab, [host, ...command]) => lab.login(host, command),
-    stop: (lab, hosts) => onEach(hosts, (host) => lab.stop(host), "is off"),
-    crash: (lab, hosts) => onEach(hosts, (host) => lab.crash(host), "has lost power"),
-    start: (lab, hosts) => onEach(hosts, (host) => lab.start(host, say)),
-    cut: (lab, hosts) => onEach(hosts, (host) => lab.cut(host), "has no network now"),
-    heal: (lab, hosts) => onEach(hosts, (host) => lab.heal(host), "has its network again"),
-    down: async (lab) => {
-        await lab.down(say);
-        say(`The lab "${lab.name}" is gone.`);
-    },
-};
-const needHosts = ["ssh", "stop", "crash", "start", "cut", "heal"];
-
-async function main(words: string[]): Promise<number> {
-    const { command, lab, debian, rest } = parse(words);
-    if (command === "" || command === "help") {
-        say(help);
-        return 0;
-    }
-    if (!(command in commands)) {
-        throw new WrongUse(`There is no command "${command}".`);
-    }
-    if (needHosts.includes(command) && rest.length === 0) {
-        throw new WrongUse(`${command} needs a host.`);
-    }
-    const status = await commands[command](Lab.open(lab), rest, debian);
-    return typeof status === "number" ? status : 0;
-}
+);
+command("status", "list the hosts and their state", async (lab) => say(describe(lab)));
+command("ssh <host> [command...]", "a shell on a host, or a command", async (lab, [host, ...words]) => {
+    process.exitCode = await lab.login(host, words);
+}).passThroughOptions();
+command("stop <hosts...>", "shut down cleanly", (lab, hosts) => onEach(hosts, (host) => lab.stop(host), "is off"));
+command("crash <hosts...>", "lose power; data on the disk is kept", (lab, hosts) =>
+    onEach(hosts, (host) => lab.crash(host), "has lost power"),
+);
+command("start <hosts...>", "power on again", (lab, hosts) => onEach(hosts, (host) => lab.start(host, say)));
+command("cut <hosts...>", "unplug the network cable", (lab, hosts) =>
+    onEach(hosts, (host) => lab.cut(host), "has no network now"),
+);
+command("heal <hosts...>", "plug it in again", (lab, hosts) =>
+    onEach(hosts, (host) => lab.heal(host), "has its network again"),
+);
+command("down", "remove everything, disks too", async (lab) => {
+    await lab.down(say);
+    say(`The lab "${lab.name}" is gone.`);
+});
 
 /** Changes all hosts at once, like a power failure. */
 async function onEach(hosts: string[], change: (host: string) => Promise<void>, done?: string): Promise<void> {
@@ -135,4 +89,8 @@ function say(words: string): void {
     console.log(words);
 }
 
-runMain(() => main(process.argv.slice(2)));
+runMain(async () => {
+    // Without a command, the list of commands is the answer and no mistake.
+    await program.parseAsync(process.argv.length > 2 ? process.argv : [...process.argv, "--help"]);
+    return Number(process.exitCode ?? 0);
+});

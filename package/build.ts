@@ -1,6 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { cpSync, rmSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
+import { Command } from "commander";
 import manifest from "../package.json";
 import { projectFolder } from "../toolchain/projectState";
 import { runMain } from "../toolchain/runMain";
@@ -13,8 +14,8 @@ const dist = join(projectFolder, "dist");
 /** Systems for which Pulumi looks for an archive. All have the same content, which needs Node.js. */
 const systems = ["linux-amd64", "linux-arm64", "darwin-amd64", "darwin-arm64"];
 
-/** npm run package: makes the npm package and the archives of the Pulumi plugin, in the folder dist. */
 async function main(): Promise<void> {
+    new Command("npm run package --").description("Makes the npm package and the plugin's archives in dist.").parse();
     rmSync(dist, { recursive: true, force: true });
     const files = [makeNpmPackage(), ...(await makeArchives(join(dist, "plugin")))];
     console.log(files.map((file) => relative(projectFolder, join(dist, file))).join("\n"));

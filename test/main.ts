@@ -1,10 +1,10 @@
+import { Command } from "commander";
 import { inWords } from "../toolchain/duration";
-import { helpIfAsked } from "../toolchain/parseRequest";
 import { runMain } from "../toolchain/runMain";
 import { type Count, failureReport, type Stage } from "./stages";
 import { provideFor, select, suites, titlesOf } from "./suites";
 
-const usage = `Runs the tests. With names, it runs only those.
+const description = `Runs the tests. With names, it runs only those.
 
 npm test [-- NAME…]                  needs no root, and builds nothing: ${titlesOf(suites.quick)}
 npm run test:hosts                   only the tests of whole steps
@@ -13,8 +13,7 @@ npm test -- all                      both npm test and test:integration
 npm run test:long [-- NAME…]         the files of test/cluster in full: ${titlesOf(suites.long)}`;
 
 async function main(): Promise<number> {
-    helpIfAsked(usage);
-    const words = process.argv.slice(2);
+    const words = new Command("npm test --").description(description).argument("[names...]").parse().args;
     const [suite, ...names] = Object.hasOwn(suites, words[0]) ? words : ["quick", ...words];
     const stages = select(suite, names);
     await provideFor(stages);

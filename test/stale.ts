@@ -1,6 +1,9 @@
+import { Command } from "commander";
 import { staleTests } from "./longTests";
 
-/** npm run test:stale: lists the tests on clusters whose code has changed since they last ran in full. */
+new Command("npm run test:stale --")
+    .description("Lists the cluster tests whose code has changed since they last ran in full.")
+    .parse();
 for (const [name, changed] of staleTests()) {
     const more = changed.length > 3 ? `, and ${changed.length - 3} more` : "";
     console.log(`${name}: ${changed.slice(0, 3).join(", ")}${more}`);

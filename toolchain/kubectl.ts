@@ -6,28 +6,29 @@ import { ensure } from "./ensure";
 import { runsBundles } from "./kubernetes/architecture";
 import { kubectlPath } from "./locate";
 import { preparePulumi } from "./preparePulumi";
+import { programHelp } from "./programHelp";
 import { stateFolder } from "./projectState";
 import { pulumiHere, selectDevStackIfThere } from "./pulumiCommand";
 import { runMain } from "./runMain";
 
-/**
- * npm run kubectl -- ARGS: runs kubectl with the kubeconfig of the selected stack. Uses the bundle's kubectl, or the
- * machine's if the bundle's cannot run here.
- */
 async function main(): Promise<number> {
+    programHelp("kubectl", "Runs kubectl with the kubeconfig of the selected stack.", kubectl);
     const environment = await preparePulumi();
-    const kubectl = runsBundles() ? await kubectlOfBundle() : commandOfTheMachine("kubectl");
-    if (!kubectl) {
+    if (runsBundles()) {
+        await ensure("bundle");
+    }
+    return run(kubectl(), process.argv.slice(2), { ...process.env, KUBECONFIG: kubeconfigFile(environment) });
+}
+
+/** Returns the bundle's kubectl, or the machine's if the bundle's cannot run here. */
+function kubectl(): string {
+    const found = runsBundles() ? kubectlPath() : commandOfTheMachine("kubectl");
+    if (!found) {
         throw new Error(
             "There is no kubectl on this machine. Install it (kubernetes.io, Install Tools), then run this again.",
         );
     }
-    return run(kubectl, process.argv.slice(2), { ...process.env, KUBECONFIG: kubeconfigFile(environment) });
-}
-
-async function kubectlOfBundle(): Promise<string> {
-    await ensure("bundle");
-    return kubectlPath();
+    return found;
 }
 
 /**

@@ -1,3 +1,4 @@
+import { Command } from "commander";
 import { table } from "../cli/table";
 import { inWords } from "./duration";
 import { newRelease } from "./kubernetes/newRelease/newRelease";
@@ -7,12 +8,16 @@ import { pieceNamed } from "./piecePlaces";
 import { neededPieces, pieces, piecesOfLab } from "./pieces";
 import { runMain } from "./runMain";
 
-/**
- * npm run toolchain [PIECE…]: makes the named pieces, or all that are needed.
- * npm run toolchain -- new-release VERSION: adds a Kubernetes release to those that there are bundles of.
- */
 async function main(): Promise<void> {
-    const names = process.argv.slice(2);
+    const { args: names } = new Command("npm run toolchain --")
+        .description(
+            "Downloads or builds programs. 'new-release VERSION' adds a Kubernetes release to those with bundles.",
+        )
+        .argument(
+            "[pieces...]",
+            `default: all that are needed. ${[...new Set(pieces.map(({ name }) => name))].join(" ")}`,
+        )
+        .parse();
     if (names[0] === "new-release") {
         return newRelease(names[1]);
     }

@@ -1,9 +1,8 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { parseArgs } from "node:util";
+import { Command, Option } from "commander";
 import { ensure, pulumiPieces } from "../../toolchain/ensure";
 import { earlierBundles } from "../../toolchain/kubernetes/bundle";
-import { refuseTogether } from "../../toolchain/parseRequest";
 import { projectFolder } from "../../toolchain/projectState";
 import { runMain } from "../../toolchain/runMain";
 import { Campaign, report } from "./campaign";
@@ -11,46 +10,30 @@ import { type Cell, cellName, inTurn, rowsOf, shuffled } from "./matrix";
 import { type Operation, operations } from "./operations";
 import { pageOf } from "./report";
 
-const help = `npm run test:faults -- [OPTION…]: pulls the plug at every point of every operation, and repairs by one pulumi up.
+const program = new Command("npm run test:faults --")
+    .description(`Pulls the plug at every point of every operation, and repairs by one pulumi up.
 
-  --operation NAME  only this operation, or these with commas between: ${operations.map(({ name }) => name).join(", ")}
-  --only REGEX      only cells whose name matches
-  --cells N         at most so many
-  --minutes N       no new cell after that time
-  --seed N          in an order that depends on the number only; without it, each fault in each operation in turn,
-                    at the most dangerous point that is left
-  --in-a-row        cells of one operation and one fault as cuts of one operation, as many as it has room for: each
-                    pulumi up is cut at the first point where none has been cut yet, and one that goes through repairs
-  --lab NAME        on hosts of this lab (faults); several at once take a lab each, and other operations
-  --stale           points as recorded with earlier scripts will do
-  --again           also cells that have been ok before
-  --list            tells the cells, and runs none (operations are recorded where they have not been)
-  --report          writes the results so far to docs/faults.md, and runs none
-
-Results are kept in test/faults/results.jsonl; the next run goes on where this one ends. Ctrl-C ends it after the present cell, and takes the hosts away.`;
+Results are kept in test/faults/results.jsonl; the next run goes on where this one ends. Ctrl-C ends it after the present cell, and takes the hosts away.`)
+    .option("--operation <names>", `only these, with commas between: ${operations.map(({ name }) => name).join(", ")}`)
+    .option("--only <regex>", "only cells whose name matches", "")
+    .option("--cells <number>", "at most so many", "Infinity")
+    .option("--minutes <number>", "no new cell after that time", "Infinity")
+    .option(
+        "--seed <number>",
+        "in an order that depends on the number only; without it, each fault in each operation in turn, at the most dangerous point that is left",
+    )
+    .option(
+        "--in-a-row",
+        "cells of one operation and one fault as cuts of one operation, as many as it has room for: each pulumi up is cut at the first point where none has been cut yet, and one that goes through repairs",
+    )
+    .option("--lab <name>", "on hosts of this lab; several at once take a lab each, and other operations", "faults")
+    .option("--stale", "points as recorded with earlier scripts will do")
+    .option("--again", "also cells that have been ok before")
+    .option("--list", "tells the cells, and runs none (operations are recorded where they have not been)")
+    .addOption(new Option("--report", "writes the results so far to docs/faults.md, and runs none").conflicts("list"));
 
 async function main(): Promise<number> {
-    const { values: options } = parseArgs({
-        options: {
-            operation: { type: "string" },
-            only: { type: "string", default: "" },
-            cells: { type: "string", default: "Infinity" },
-            minutes: { type: "string", default: "Infinity" },
-            seed: { type: "string" },
-            "in-a-row": { type: "boolean" },
-            lab: { type: "string", default: "faults" },
-            stale: { type: "boolean" },
-            again: { type: "boolean" },
-            list: { type: "boolean" },
-            report: { type: "boolean" },
-            help: { type: "boolean" },
-        },
-    });
-    if (options.help) {
-        console.log(help);
-        return 0;
-    }
-    refuseTogether(help, { list: options.list, report: options.report });
+    const options = program.parse().opts();
     if (options.report) {
         writeFileSync(join(projectFolder, "docs", "faults.md"), pageOf(report().results()));
         return 0;
@@ -70,7 +53,7 @@ async function main(): Promise<number> {
             console.log(chosen.map(cellName).join("\n"));
             return 0;
         }
-        return await runAll(campaign, options["in-a-row"] ? rowsOf(chosen) : chosen.map((cell) => [cell]), end);
+        return await runAll(campaign, options.inARow ? rowsOf(chosen) : chosen.map((cell) => [cell]), end);
     } finally {
         await campaign.end();
     }

@@ -195,7 +195,7 @@ describe("lab", function () {
     it("reports unknown commands, unknown hosts and invalid lab names", async () => {
         const { status, stderr } = onCommandLine(["fly"]);
         assert.equal(status, 1);
-        assert.match(stderr, /There is no command "fly"\.[\s\S]*npm run lab -- up/);
+        assert.match(stderr, /unknown command 'fly'[\s\S]*Usage: npm run lab/);
         await assert.rejects(lab.up(["m9"]), /A lab has no host "m9"\. Its hosts are: lb m1/);
         await assert.rejects(lab.crash("w3"), /has no host w3 yet\. Run: npm run lab -- up w3 --lab labtest/);
         assert.throws(() => Lab.open("Much too long"), /cannot be a lab's name/);
