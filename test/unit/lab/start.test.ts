@@ -10,7 +10,7 @@ describe("npm start", () => {
     function start(...args: string[]) {
         const cache = mkdtempSync(join(tmpdir(), "cache-"));
         const script = 'process.getuid = () => 1000; require("./lab/start.ts")';
-        const run = spawnSync(process.execPath, ["--require", "tsx/cjs", "--eval", script, "start", ...args], {
+        const run = spawnSync(process.execPath, ["--require", "tsx/cjs", "--eval", script, "--", ...args], {
             cwd: projectFolder,
             env: { ...process.env, KUBEADM_HA_CACHE: cache },
             encoding: "utf8",
