@@ -4,6 +4,7 @@ import { type KeptSettings, withDefaultsOfNewClusters } from "./newClusterDefaul
 import type { ClusterConfig } from "./schema/cluster";
 import { ConfigError } from "./validation/configError";
 import { masked, maskedValue } from "./validation/secrets";
+import { isAtOrBelow, sayPath } from "./validation/settingPath";
 import { check } from "./validation/validate";
 
 /** A value that the program uses. */
@@ -34,9 +35,9 @@ export function effectiveConfig(
     const [given, kept] = [leavesOf(input), leavesOf(complete)];
     // An empty mapping stands for all defaults below it.
     const has = (leaves: Leaf[], path: string) =>
-        leaves.some(([one, value]) => one === path || (isTree(value) && path.startsWith(`${one}.`)));
+        leaves.some(([one, value]) => one === path || (isTree(value) && isAtOrBelow(path, one)));
     const ofProfile = settingsOfProfile(checked.config).map(({ path, controls, reason }) => ({
-        path: path.join("."),
+        path: sayPath(path[0], path.slice(1)),
         source: `profile ${checked.config.profile}: ${reason} (${controls.join(", ")})`,
     }));
     const sourceOf = (path: string) => {
@@ -48,7 +49,7 @@ export function effectiveConfig(
                 ? "default of new clusters"
                 : "the cluster has had it since its creation";
         }
-        return ofProfile.filter((one) => `${path}.`.startsWith(`${one.path}.`)).at(-1)?.source ?? "default";
+        return ofProfile.filter((one) => isAtOrBelow(path, one.path)).at(-1)?.source ?? "default";
     };
     const used = leavesOf(checked.config).filter(([, value]) => !isTree(value));
     return used.map(([path, value]) => ({ path: masked(path), value: maskedValue(value), source: sourceOf(path) }));
@@ -66,5 +67,5 @@ function leavesOf(value: unknown, path: string[] = []): Leaf[] {
     if (isTree(value) && Object.keys(value).length > 0) {
         return Object.entries(value).flatMap(([key, below]) => leavesOf(below, [...path, key]));
     }
-    return value === undefined ? [] : [[path.join("."), value]];
+    return value === undefined ? [] : [[sayPath(path[0], path.slice(1)), value]];
 }

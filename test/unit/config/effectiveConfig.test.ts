@@ -24,6 +24,15 @@ describe("effective configuration", () => {
         ]);
     });
 
+    it("quotes keys that have dots", () => {
+        const workers = smallCluster().workers?.map((one) => ({ ...one, labels: { "example.com/disk": "ssd" } }));
+        assert.deepEqual(shown({ workers }, 'workers.w1.labels["example.com/disk"]'), ["ssd", "stack file"]);
+        const files = effectiveConfig(smallCluster({ profile: "cis" }), {}).filter(({ path }) =>
+            path.startsWith("kubeadm.files["),
+        );
+        assert.match(files[0].source, /^profile cis/);
+    });
+
     it("prefers the user's settings to those of the profile", () => {
         const extraArgs = [
             { name: "profiling", value: "true" },
