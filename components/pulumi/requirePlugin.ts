@@ -22,12 +22,14 @@ export function requirePlugin(): void {
     if (hasPlugin()) {
         return;
     }
+    // The npm package runs from dist/npm.
+    const root = join(__dirname, "..", "..").replace(/\/dist\/npm$/, "");
     throw new pulumi.RunError(
         `Pulumi.yaml does not name the plugin ${plugin}, which runs steps on hosts. Add these lines:
 plugins:
   providers:
     - name: ${plugin}
-      path: ${relative(process.cwd(), join(__dirname, "..", "..", "package"))}`,
+      path: ${relative(process.cwd(), join(root, "package"))}`,
     );
 }
 
