@@ -38,6 +38,7 @@ import { throwWithFixedMessage } from "../pulumi/fixedMessage";
 import { followRename } from "../pulumi/followRename";
 import { hideFields } from "../pulumi/hideFields";
 import { secretIfAny } from "../pulumi/keepSecret";
+import { allowLateHandlers } from "../pulumi/lateRejections";
 import { correctSdkFrames } from "../pulumi/sdkFrames";
 import { commandRunner } from "../ssh/commandRunner";
 import { SshAccess } from "../ssh/sshAccess";
@@ -55,6 +56,7 @@ import { batchSize, upgradeOrder } from "./upgradeOrder";
 
 // On loading, because a program may fail before it constructs a cluster.
 correctSdkFrames();
+allowLateHandlers();
 
 export interface KubeadmClusterArgs extends ClusterConfig, SshSecrets {
     /** Key of the client certificate for a user-provided etcd (`etcd.topology: existing`), a secret: PEM. */

@@ -29,6 +29,7 @@ describe("changes of settings that are not rolled out", function () {
         assert.notEqual(status, 0);
         assert.match(output, /dnsDomain cannot be changed: the cluster has cluster.local/);
         assert.equal(cluster.hosts.connections(), connections);
+        assert.doesNotMatch(output, /PromiseRejectionHandledWarning/);
     });
 
     function up(changes: Partial<ClusterConfig>) {
