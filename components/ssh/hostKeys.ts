@@ -96,6 +96,6 @@ export class HostKeys {
 }
 
 /** ssh looks an alias up without a port. */
-function knownAs({ host, port, route }: SshEndpoint): SshServer {
+export function knownAs({ host, port, route }: SshEndpoint): SshServer {
     return route?.hostKeyAlias ? { host: route.hostKeyAlias, port: 22 } : { host, port };
 }
