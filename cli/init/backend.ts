@@ -1,0 +1,90 @@
+import type { SshSecrets } from "../../config/sshSecrets";
+import { pulumiSync } from "../stack/pulumiSync";
+import { type Project, projectName } from "./project";
+
+/** The Pulumi backend in which a project gets its stack. */
+export class Backend {
+    private readonly hasStack: boolean;
+    private readonly flag: string;
+
+    /** @throws Error that says what to do if the stack could not be created, or if it is that of another cluster */
+    constructor(
+        private readonly environment: NodeJS.ProcessEnv,
+        stack: string,
+        private readonly project: Project,
+    ) {
+        this.flag = `--stack=${stack}`;
+        const { error, status, stdout, stderr } = pulumiSync(["whoami", "--json", "--non-interactive"], environment);
+        if (error) {
+            throw new Error(
+                "There is no Pulumi CLI on the PATH. Install it (pulumi.com/docs/install), then run this again.",
+            );
+        }
+        if (status !== 0) {
+            throw new Error(
+                `Pulumi has no backend for the state (${stderr.trim()}).\nRun 'pulumi login --local' to keep the state on this machine, or 'pulumi login' for Pulumi Cloud. Then run this again.`,
+            );
+        }
+        const { secretsprovider, encryptionsalt } = project.stackSettings;
+        const hasOwnKeys =
+            /^https?:/.test(JSON.parse(stdout).url) || (secretsprovider ?? "passphrase") !== "passphrase";
+        const passphrase = environment.PULUMI_CONFIG_PASSPHRASE ?? environment.PULUMI_CONFIG_PASSPHRASE_FILE;
+        if ((encryptionsalt || !hasOwnKeys) && passphrase === undefined) {
+            throw new Error(
+                "The stack needs a passphrase, which encrypts the cluster's keys in the state. Set PULUMI_CONFIG_PASSPHRASE or PULUMI_CONFIG_PASSPHRASE_FILE, then run this again. Keep the passphrase: every 'pulumi up' needs it.",
+            );
+        }
+        const all: { name: string; resourceCount?: number }[] = JSON.parse(
+            this.pulumi(["stack", "ls", "--json", `--project=${projectName}`]),
+        );
+        // Outside a project, the names begin with organization and project.
+        const same = all.filter(({ name }) => name.split("/").pop() === stack.split("/").pop());
+        this.hasStack = same.length > 0;
+        // All projects have the same name. With other hosts, `pulumi up` would remove that cluster.
+        if (same.some(({ resourceCount }) => resourceCount) && !project.hasCluster) {
+            throw new Error(
+                `The backend has a stack ${stack} with resources already, perhaps of a cluster in another folder. Name a new stack with --stack.`,
+            );
+        }
+    }
+
+    /** The secrets for logins, if the stack exists. */
+    secrets(): SshSecrets {
+        if (!this.hasStack || !this.project.exists) {
+            return {};
+        }
+        const config = JSON.parse(this.pulumi(["config", "--json", "--show-secrets", this.flag]));
+        const names = ["sshPrivateKey", "sshPrivateKeyPassword", "sudoPassword", "sudoPasswords"];
+        return Object.fromEntries(
+            names.map((name) => [
+                name,
+                config[`${projectName}:${name}`]?.objectValue ?? config[`${projectName}:${name}`]?.value,
+            ]),
+        );
+    }
+
+    /** Creates the stack unless it exists, and selects it. */
+    select(): void {
+        const { secretsprovider } = this.project.stackSettings;
+        this.pulumi([
+            "stack",
+            "select",
+            "--create",
+            this.flag,
+            ...(secretsprovider ? [`--secrets-provider=${secretsprovider}`] : []),
+        ]);
+    }
+
+    setSecret(name: keyof SshSecrets, value: string): void {
+        this.pulumi(["config", "set", "--secret", name, this.flag], value);
+    }
+
+    private pulumi(args: string[], input?: string): string {
+        const words = [...args, "--non-interactive"];
+        const { status, stdout, stderr } = pulumiSync(words, this.environment, { input });
+        if (status !== 0) {
+            throw new Error(`pulumi ${words.join(" ")} ended with status ${status}:\n${stderr.trim()}`);
+        }
+        return stdout;
+    }
+}

@@ -1,0 +1,96 @@
+import { merge, type Tree } from "../../config/defaults/merge";
+import type { ClusterConfig } from "../../config/schema/cluster";
+import { nodeName } from "../../config/schema/formats";
+import type { Target } from "./target";
+
+export interface Host {
+    role: "master" | "worker" | "load-balancer";
+    target: Target;
+    /** What the host says about itself, once it was asked. */
+    told?: { name: string; addresses: string[] };
+    /** Its Node, if it is in the cluster that is adopted. */
+    node?: { name: string; address: string };
+}
+
+/** The settings with these hosts. The result is not checked yet. */
+export function configurationOf(hosts: Host[], settings: Tree): ClusterConfig {
+    const listed = (key: string): Tree[] => [settings[key] ?? []].flat() as Tree[];
+    const others = ["masters", "workers", "loadBalancers"].flatMap(listed).map((entry) => String(entry?.name));
+    const names = namesOf(hosts, others);
+    const common = { ...shared(hosts, "user"), ...shared(hosts, "port") };
+    const entries = (role: Host["role"]): Tree[] =>
+        hosts.flatMap((host, index) => {
+            const { host: address, ...login } = host.target;
+            const own = Object.entries(login).filter(([key]) => !(key in common));
+            const nodeIp = nodeIpOf(host, index);
+            const entry = {
+                name: names[index],
+                host: address,
+                ...(nodeIp && nodeIp !== address && { nodeIp }),
+                ...(own.length > 0 && { ssh: Object.fromEntries(own) }),
+                ...(host.node && role === "master" && { adopt: true }),
+            };
+            return host.role === role ? [entry] : [];
+        });
+    const list = (key: string, role: Host["role"]): Tree => {
+        const all = [...entries(role), ...listed(key)];
+        return all.length > 0 ? { [key]: all } : {};
+    };
+    const balancers = entries("load-balancer");
+    const isSingle = balancers.length === 1 && !settings.loadBalancers;
+    const { nodeIp: _, name, ...single } = balancers[0] ?? {};
+    return {
+        ...merge(settings, {
+            ssh: common,
+            ...(isSingle && { loadBalancer: { ...(name !== "lb" && { name }), ...single } }),
+        }),
+        ...(!isSingle && list("loadBalancers", "load-balancer")),
+        ...list("masters", "master"),
+        ...list("workers", "worker"),
+    } as ClusterConfig;
+}
+
+function shared(hosts: Host[], key: "user" | "port"): Tree {
+    const [first, ...others] = new Set(hosts.map(({ target }) => target[key]));
+    return first !== undefined && others.length === 0 ? { [key]: first } : {};
+}
+
+/** Until a host is asked, a reserved address stands for its own, so that all else can be checked before a login. */
+function nodeIpOf({ target, told, node }: Host, index: number): string | undefined {
+    if (node || told) {
+        return node?.address ?? (told?.addresses.includes(target.host) ? target.host : told?.addresses[0]);
+    }
+    return `255.254.${index >> 8}.${index & 255}`;
+}
+
+/** A Node keeps its name. Other hosts get their own if it is valid and no other host has it, or else m1, w1, lb1 … */
+function namesOf(hosts: Host[], others: string[]): string[] {
+    const own = hosts.map(({ node, told }) => node?.name ?? told?.name.toLowerCase() ?? "");
+    const isBalancer = hosts.map(({ role }) => role === "load-balancer");
+    const kept = own.map((name, index) => {
+        // A load balancer may run on a node, which then has the name.
+        const isShared = own.some(
+            (other, at) => other === name && at !== index && (isBalancer[index] || !isBalancer[at]),
+        );
+        const isGood = nodeName.safeParse(name).success && !/^localhost(\.|$)/.test(name);
+        return hosts[index].node || (isGood && !isShared && !others.includes(name)) ? name : undefined;
+    });
+    const taken = new Set([...others, ...kept]);
+    const hasOneBalancer = isBalancer.filter(Boolean).length === 1;
+    return hosts.map(({ role }, index) => {
+        const prefix = { master: "m", worker: "w", "load-balancer": "lb" }[role];
+        let name = kept[index] ?? (isBalancer[index] && hasOneBalancer ? prefix : `${prefix}1`);
+        for (let number = 1; !kept[index] && taken.has(name); number++) {
+            name = `${prefix}${number}`;
+        }
+        taken.add(name);
+        return name;
+    });
+}
+
+/** The name of each of these hosts in their configuration. */
+export function namesIn(config: ClusterConfig, hosts: Host[]): string[] {
+    const balancers = config.loadBalancers ?? [{ name: config.loadBalancer?.name ?? "lb" }];
+    const lists = { master: [...config.masters], worker: [...(config.workers ?? [])], "load-balancer": [...balancers] };
+    return hosts.map(({ role }) => lists[role].shift()?.name as string);
+}

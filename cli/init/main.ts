@@ -1,0 +1,80 @@
+import { existsSync } from "node:fs";
+import { normalize, resolve } from "node:path";
+import { fullPath } from "../../config/files/readText";
+import { commandLine } from "../commandLine";
+import type { Backends } from "../stack/stack";
+import { Backend } from "./backend";
+import { Project, writeAll } from "./project";
+import { type InitOptions, requestOf, withDefaultKey } from "./request";
+import { Survey } from "./survey";
+import { type User, userAtTerminal } from "./user";
+
+/**
+ * Writes a project with a stack, and selects that. This process continues in its folder.
+ * @returns the environment of the Pulumi CLI that has the stack
+ * @throws Error, and then all files are as before
+ */
+export async function init(
+    options: InitOptions,
+    backends: Backends = async () => [process.env],
+    user: User = userAtTerminal(options.yes),
+): Promise<NodeJS.ProcessEnv> {
+    try {
+        return await write(options, backends, user);
+    } catch (error) {
+        if (!/nothing was changed/i.test((error as Error).message)) {
+            (error as Error).message += "\nNothing was written.";
+        }
+        throw error;
+    }
+}
+
+async function write(options: InitOptions, backends: Backends, user: User): Promise<NodeJS.ProcessEnv> {
+    if (!/^([\w.-]+\/){0,2}[\w.-]{1,100}$/.test(options.stack)) {
+        throw new Error(`--stack ${options.stack}: the name of a stack has only letters, digits, '-', '_' and '.'.`);
+    }
+    const { hosts, settings } = requestOf(options);
+    if (!existsSync(options.cwd)) {
+        throw new Error(`The folder ${resolve(options.cwd)} does not exist.`);
+    }
+    process.chdir(options.cwd);
+    const project = new Project(options.stack);
+    const [environment] = await backends(options.stack);
+    const backend = new Backend(environment, options.stack, project);
+    const secrets = backend.secrets();
+    const survey = new Survey(
+        { hosts, settings: secrets.sshPrivateKey ? settings : withDefaultKey(settings) },
+        secrets,
+        user,
+    );
+    const files = project.files(await survey.configuration(options.from !== undefined), survey.trust);
+    const done = [...files.keys()].map(
+        (file) => `${existsSync(fullPath(file)) ? "Added to" : "Created"} ${normalize(file)}`,
+    );
+    writeAll(files, () => {
+        backend.select();
+        if (survey.sudoPassword) {
+            backend.setSecret("sudoPassword", survey.sudoPassword);
+        }
+    });
+    user.say([...done, `The stack ${options.stack} is selected. Its settings are in ${project.stackFile}.`].join("\n"));
+    return environment;
+}
+
+/**
+ * Writes the project, then checks its hosts.
+ * @param check returns the exit status of `check` for the stack in this environment
+ */
+export async function run(
+    options: InitOptions,
+    backends: Backends | undefined,
+    check: (environment: NodeJS.ProcessEnv) => Promise<number>,
+): Promise<number> {
+    const environment = await init(options, backends);
+    // Without a Pulumi CLI on the PATH, a clone uses its own.
+    const up = environment.PATH === process.env.PATH ? "pulumi up" : "npm run pulumi -- up";
+    const status = await check(environment);
+    const again = commandLine("check", `--stack ${options.stack}`);
+    console.log(status === 2 ? `\nNext: mend what is red, run '${again}', then '${up}'.` : `\nNext: ${up}`);
+    return status;
+}
