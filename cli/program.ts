@@ -93,6 +93,36 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
         .option("--effective", "also those that have their default")
         .addOption(json());
 
+    const more = (one: string, others: string[] = []): string[] => [...others, one];
+
+    command(
+        "init",
+        "Writes a project for a list of hosts, or for a running kubeadm cluster",
+        "A host is [USER@]HOST[:PORT]. Shows the fingerprints of the hosts for approval, writes the project and known_hosts, selects the stack, and runs check. Overwrites nothing, and changes no host (docs/init.md). Exit status: that of check; 2 if nothing was written.",
+        2,
+    )
+        .option("--master <host>", "can be repeated", more)
+        .option("--worker <host>", "can be repeated", more)
+        .option("--load-balancer <host>", "gets nginx; can be repeated", more)
+        .option("--virtual-ip <address>", "is shared by the load balancers, or without them by the masters")
+        .option("--endpoint <host:port>", "your own load balancer")
+        .option("--from <host>", "adopts the cluster of this master; other hosts that you name will join it")
+        .addOption(new Option("--kubernetes-version <1.x.y>", "default: the newest tested one").conflicts("from"))
+        .option("--ssh-key <file>", "default: your SSH agent, else ~/.ssh/id_*")
+        .option("--ssh-config <file>", "such as ~/.ssh/config; then a host can be an alias")
+        .option("--settings <file>", "YAML with more settings, as below kubeadm-ha:cluster")
+        .option("-s, --stack <name>", "is created unless it exists", "prod")
+        .option("--cwd <folder>", "folder of the project", folder)
+        .option("-y, --yes", "approves the fingerprints without asking")
+        .action(async (options) => {
+            const { Stack } = require("./stack/stack") as typeof import("./stack/stack");
+            const check = async (environment: NodeJS.ProcessEnv): Promise<number> => {
+                const stack = await Stack.open({ stack: options.stack, cwd: "." }, async () => [environment]);
+                return require("./check/main").run(stack, {}, []);
+            };
+            process.exitCode = await require("./init/main").run(options, backends, check);
+        });
+
     onStack(
         "recover",
         "Brings a cluster back after the loss of etcd's quorum, of data, or of all masters",
