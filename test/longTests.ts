@@ -60,7 +60,7 @@ export const subjects: Record<string, string[]> = {
     faults: ["hosts"],
     hosts: ["hosts/step", "hosts/check", "hosts/lib/node/host-check.sh", "components/ssh", "cli/check"],
     init: ["hosts/steps/found.sh", "hosts/lib/node/existing-cluster.sh", "components/cluster/firstMaster.ts"],
-    install: ["package", "package.json"],
+    install: ["package", "package.json", "cli/init", "hosts/discover"],
     leadership: ["hosts/lib/etcd/leadership.sh"],
     leaving: ["hosts/steps/leave.sh", "hosts/lib/etcd", "components/nodes"],
     loadBalancersOnMasters: ["hosts/lib/load-balancer", "components/loadBalancer"],

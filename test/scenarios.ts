@@ -4,7 +4,7 @@ export const scenarios: Record<string, string> = {
     init: "An interrupted `kubeadm init` never leads to a second cluster",
     hosts: "Hosts with different networks, shells and SSH settings, a proxy, and Debian 13",
     packages: "Packages from apt repositories, and from a bundle over HTTP",
-    install: "A new project with the npm package",
+    install: "Install the npm package, run `init` and `pulumi up`: for a list of hosts, and for a running cluster",
     package: "Programs with a Helm chart, with their own machines, and in other languages",
     ownProgram: "`status`, `cis`, `snapshot` and `recover` for one of two clusters in your own program",
     leaving: "Remove masters and workers, also against a disruption budget",

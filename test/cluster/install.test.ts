@@ -1,12 +1,14 @@
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
-import { readdirSync, rmSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { stringify } from "yaml";
-import { FreshClone, installIn } from "../support/engine/freshClone";
+import { parse, stringify } from "yaml";
+import type { ClusterConfig } from "../../config/schema/cluster";
+import { FreshClone, runIn } from "../support/engine/freshClone";
+import { HandMadeCluster } from "../support/lab/handMade";
 import { LabCluster } from "../support/lab/labCluster";
 
-describe("new project with the npm package @long", function () {
+describe("install, init, pulumi up @long", function () {
     this.timeout(900_000);
 
     let clone: FreshClone;
@@ -21,55 +23,112 @@ describe("new project with the npm package @long", function () {
     afterEach(() => cluster?.remove());
     after(() => clone?.remove());
 
-    it("creates a cluster and shows its status: from Git, without the plugin", async () => {
-        createProject(clone.url);
-        await createCluster();
-        assert.equal(typeOfInit(), "command:remote:Command");
+    it("creates a cluster from a list of hosts: from Git, without the plugin", async () => {
+        install(clone.url);
+        await cluster.lab.up(["lb", "m1", "w1"]);
+        const hosts = ["--load-balancer", login("lb"), "--master", login("m1"), "--worker", login("w1")];
+        assertPassed(init(hosts));
+        const written = filesOfProject();
+        assertPassed(init(hosts));
+        assert.deepEqual(filesOfProject(), written);
+        up();
+        assert.deepEqual(cluster.readyNodes(), ["m1", "w1"]);
+        assert.equal(typeOfFirstStep(), "command:remote:Command");
         assertHealthy();
     });
 
-    it("creates a cluster and shows its status: from npm pack, with the plugin", async () => {
-        createProject(clone.pack(), { providers: [{ name: "kubeadm-ha", path: "./node_modules/kubeadm-ha/package" }] });
-        await createCluster();
-        assert.match(typeOfInit(), /^kubeadm-ha:/);
-        assertHealthy();
+    it("adopts a running cluster: from npm pack, with the plugin", async () => {
+        install(clone.pack());
+        await cluster.lab.up(["lb", "m1", "w1"]);
+        await new HandMadeCluster(cluster, "m1").make({ workers: ["w1"] });
+        await cluster.lab.ssh("m1", "touch /tmp/before");
+
+        const refused = init(["--from", login("m1")]);
+        assert.equal(refused.status, 2, refused.output);
+        assert.match(refused.output, /has no controlPlaneEndpoint.*\n.*--load-balancer/);
+        assert.deepEqual(filesOfProject(), {});
+
+        assertPassed(init(["--from", login("m1"), "--load-balancer", login("lb")], { runner: "plugin" }));
+        const changed = await cluster.lab.ssh(
+            "m1",
+            "find /etc /root /usr/local /var/lib/kubeadm-ha /run/kubeadm-ha -newer /tmp/before; true",
+        );
+        assert.equal(changed.stdout.trim(), "");
+        const { masters, workers } = parse(filesOfProject()["Pulumi.install.yaml"]).config["kubeadm-ha:cluster"];
+        assert.deepEqual(masters, [{ name: "m1", host: cluster.lab.host("m1").address, adopt: true }]);
+        assert.deepEqual(workers, [{ name: "w1", host: cluster.lab.host("w1").address }]);
+        up();
+        await cluster.consistsOf(["m1"], ["w1"]);
+        assert.match(typeOfFirstStep(), /^kubeadm-ha:/);
     });
 
-    /** Empties the stack's folder, except for the engine's own files, and follows package/npm.md in it. */
-    function createProject(source: string, plugins?: object): void {
-        const { folder, name } = cluster.stack;
-        const ofEngine = ["state", "tmp", "passphrase", `Pulumi.${name}.yaml`];
-        for (const file of readdirSync(folder).filter((file) => !ofEngine.includes(file))) {
+    /** Leaves only an empty backend in the stack's folder, and installs the package there. */
+    function install(source: string): void {
+        const { folder } = cluster.stack;
+        assert.equal(cluster.stack.pulumi(["stack", "rm", "--yes"]).status, 0);
+        for (const file of readdirSync(folder).filter((file) => !["state", "tmp", "passphrase"].includes(file))) {
             rmSync(join(folder, file), { recursive: true });
         }
-        installIn(folder, source);
-        writeFileSync(join(folder, "Pulumi.yaml"), stringify({ name: "kubeadm-ha", runtime: "nodejs", plugins }));
-        writeFileSync(join(folder, "index.js"), 'module.exports = require("kubeadm-ha/program");\n');
+        // Otherwise npm would install into a folder further up that has a package.json or node_modules.
+        runIn(folder, "npm", "install", "--prefix=.", "--prefer-offline", "--no-audit", "--no-fund", source);
     }
 
-    async function createCluster(): Promise<void> {
-        await cluster.lab.up(["lb", "m1"]);
-        // Without the setting, Pulumi.yaml decides.
-        cluster.stack.configure({ cluster: cluster.config(["m1"], [], { runner: undefined }) });
-        cluster.stack.upOrThrow();
-        assert.deepEqual(cluster.readyNodes(), ["m1"]);
+    function login(host: string): string {
+        return `root@${cluster.lab.host(host).address}`;
     }
 
-    /** Type of the resource that ran `kubeadm init`. */
-    function typeOfInit(): string {
+    function init(hosts: string[], more: Partial<ClusterConfig> = {}) {
+        const { ssh, packages, containerd, kubeadm } = cluster.config([], []);
+        writeFileSync(join(cluster.stack.folder, "lab.yaml"), stringify({ packages, containerd, kubeadm, ...more }));
+        const flags = [
+            "--ssh-key",
+            String(ssh?.privateKeyFile),
+            "--settings",
+            "lab.yaml",
+            "--stack",
+            cluster.stack.name,
+            "--yes",
+        ];
+        return run("npx", "--offline", "kubeadm-ha", "init", ...hosts, ...flags);
+    }
+
+    /** Lab hosts get warnings, such as for a slow disk. */
+    function assertPassed({ status, output }: { status: number | null; output: string }): void {
+        assert.ok(status === 0 || status === 1, output);
+        assert.match(output, /^Next: pulumi up$/m);
+    }
+
+    /** Without --stack: init has selected it. */
+    function up(): void {
+        const { status, output } = run("pulumi", "up", "--yes", "--skip-preview", "--non-interactive");
+        assert.equal(status, 0, output);
+    }
+
+    function filesOfProject(): Record<string, string> {
+        const { folder } = cluster.stack;
+        const names = readdirSync(folder).filter((name) => /^(Pulumi\.|index\.js|known_hosts)/.test(name));
+        return Object.fromEntries(names.map((name) => [name, readFileSync(join(folder, name), "utf8")]));
+    }
+
+    /** Type of the resource that has created or adopted the cluster. */
+    function typeOfFirstStep(): string {
         const resources: { urn: string; type: string }[] = JSON.parse(cluster.stack.export()).deployment.resources;
         return resources.find(({ urn }) => urn.endsWith("-first-master-found"))?.type ?? "";
     }
 
     function assertHealthy(): void {
+        const { status, output } = run("npx", "--offline", "kubeadm-ha", "status");
+        assert.equal(status, 0, output);
+        assert.match(output, /^m1 .*\bReady\b/m);
+    }
+
+    function run(program: string, ...args: string[]): { status: number | null; output: string } {
         const { stack } = cluster;
-        const command = ["--offline", "kubeadm-ha", "status", "--stack", stack.name];
-        const { status, stdout, stderr } = spawnSync("npx", command, {
+        const { status, stdout, stderr } = spawnSync(program, args, {
             cwd: stack.folder,
             env: stack.environment(),
             encoding: "utf8",
         });
-        assert.equal(status, 0, stdout + stderr);
-        assert.match(stdout, /^m1 .*\bReady\b/m);
+        return { status, output: stdout + stderr };
     }
 });
