@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { isMap, parseDocument } from "yaml";
+import { isMap, parseDocument, YAMLMap } from "yaml";
 import { isTree, type Tree } from "../../config/files/tree";
 import { writeYaml } from "../../config/files/writeYaml";
 import type { ClusterConfig } from "../../config/schema/cluster";
@@ -42,10 +42,11 @@ export function withCluster(name: string, present: string, config: ClusterConfig
     const text = [...keys].map(
         (key) => (comments[key] ? `# ${comments[key]}\n` : "") + setting(key, (config as Tree)[key]),
     );
-    if (!isMap(file.get("config"))) {
-        file.set("config", file.createNode({}));
-    }
-    file.setIn(["config", clusterKey], parseDocument(text.join("")).contents);
+    const ofFile = file.get("config");
+    const settings = isMap(ofFile) ? ofFile : new YAMLMap();
+    settings.flow = false; // Pulumi writes "config: {}"
+    settings.set(clusterKey, parseDocument(text.join("")).contents);
+    file.set("config", settings);
     return file.toString({ lineWidth: 0 });
 }
 

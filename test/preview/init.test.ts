@@ -8,6 +8,7 @@ import type { InitOptions } from "../../cli/init/request";
 import { fingerprint, type HostKey, parseHostKey } from "../../config/schema/hostKey";
 import { pulumiEnvironment } from "../../toolchain/locate";
 import { projectFolder } from "../../toolchain/projectState";
+import { discovered, nodeLine } from "../support/discovered";
 import { freePort } from "../support/port";
 import { KeyFolder } from "../support/ssh/keyFolder";
 import type { LoopbackSshd } from "../support/ssh/loopbackSshd";
@@ -258,6 +259,20 @@ describe("init", function () {
         }
         assert.doesNotMatch(text("Pulumi.prod.yaml") + said, /sesame/);
         assert.equal(pulumi(["config", "get", "sudoPassword"]).stdout, "open sesame\n");
+    });
+
+    it("adopts a cluster with the address that each API server announces, unless one master has an obstacle", async () => {
+        const nodes = [nodeLine("cp1", "master", addresses.m1), nodeLine("cp2", "master", addresses.w1)];
+        keys.file("m1.cluster", discovered({ nodes }));
+        const options = { from: at("m1"), master: [at("w1")] };
+        keys.file("w1.cluster", "red\tcertificates have expired\trenew them, then run 'pulumi up' again");
+        await assertRefused(options, /red {2}cp2: certificates have expired\n.*renew them, then run this again/);
+        keys.file("w1.cluster", discovered({ nodes, address: "192.0.2.99" }));
+        await run(options);
+        assert.deepEqual(cluster().masters, [
+            { name: "cp1", host: "127.0.0.1", nodeIp: "192.0.2.11", ssh: { port: hosts.m1.port }, adopt: true },
+            { name: "cp2", host: "127.0.0.1", nodeIp: "192.0.2.99", ssh: { port: hosts.w1.port }, adopt: true },
+        ]);
     });
 
     it("writes only a stack file and known_hosts beside the program of a clone", async () => {
