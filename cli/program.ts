@@ -12,7 +12,7 @@ export interface Launcher {
 
 /** Runs the command that this process's arguments name. Its code is loaded only then, so that `--help` is quick. */
 export function runCli({ folder, backends }: Launcher = { folder: process.cwd() }): void {
-    const program = new Command("kubeadm-ha").version(version).showHelpAfterError();
+    const program = new Command("kubeadm-ha").version(version).showHelpAfterError().enablePositionalOptions();
 
     /** @param failure exit status after an error */
     const command = (name: string, summary: string, details: string, failure: number): Command =>
@@ -22,7 +22,8 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
             .description(`${summary}.\n\n${details}`)
             .configureHelp({ commandUsage: (own) => commandLine(name, own.usage()) })
             .exitOverride(({ exitCode }) => process.exit(exitCode && failure))
-            .hook("preAction", () => {
+            .hook("preAction", (own) => {
+                refuseMissingValues(own);
                 process.exitCode = failure;
             });
 
@@ -37,16 +38,19 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
         command(name, summary, details, failure)
             .option("-s, --stack <name>", "default: the selected stack")
             .option("--cwd <folder>", "folder of the Pulumi program", folder)
-            .option("--cluster <name>", "one of several clusters in the stack")
             .action(async function (this: Command) {
                 const { Stack } = require("./stack/stack") as typeof import("./stack/stack");
                 const stack = await Stack.open(this.opts<StackOptions>(), backends);
                 process.exitCode = await load().run(stack, this.opts() as never, this.args);
             });
 
+    const onCluster: typeof onStack = (...args) =>
+        onStack(...args).option("--cluster <name>", "one of several clusters in the stack");
+
+    const more = (one: string, others: string[] = []): string[] => [...others, one];
     const json = (...conflicts: string[]): Option => new Option("--json", "prints JSON").conflicts(conflicts);
 
-    onStack(
+    onCluster(
         "check",
         "Checks the hosts and the network between them, before anything is built",
         "Changes nothing. Exit status: 0 if all is well, 1 if there are warnings, 2 if something would fail or could not be checked.",
@@ -69,18 +73,14 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
             process.exitCode = await require("./checkPlan/main").run(file, options);
         });
 
-    onStack(
+    onCluster(
         "cis",
         "Checks the hosts with the controls of the CIS Kubernetes Benchmark 1.12",
         "Changes nothing (docs/hardening.md). Exit status: 0 if no control fails that is not accepted, 1 if one fails, 2 if a host does not answer.",
         2,
         () => require("./cis/main"),
     )
-        .option(
-            "--accept <number>",
-            "control that may fail, for example 1.1.12; can be repeated",
-            (number: string, others: string[] = []) => [...others, number],
-        )
+        .option("--accept <number>", "control that may fail, for example 1.1.12; can be repeated", more)
         .addOption(json());
 
     onStack(
@@ -92,8 +92,6 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
     )
         .option("--effective", "also those that have their default")
         .addOption(json());
-
-    const more = (one: string, others: string[] = []): string[] => [...others, one];
 
     command(
         "init",
@@ -123,7 +121,7 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
             process.exitCode = await require("./init/main").run(options, backends, check);
         });
 
-    onStack(
+    onCluster(
         "recover",
         "Brings a cluster back after the loss of etcd's quorum, of data, or of all masters",
         "See docs/recovery.md and docs/operations/snapshots.md.",
@@ -143,7 +141,7 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
             }
         });
 
-    onStack(
+    onCluster(
         "snapshot",
         "Takes a snapshot of etcd on the host of each member, and lists all snapshots",
         "See docs/operations/snapshots.md.",
@@ -159,7 +157,7 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
         )
         .addOption(json("key"));
 
-    onStack(
+    onCluster(
         "status",
         "Shows the state of the cluster and its hosts",
         "Asks all hosts over SSH, so it works without an API server, too. Changes nothing. Exit status: 0 if all is well, 1 if you should look at something, 2 if something is broken.",
@@ -174,6 +172,16 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
     program.parseAsync(process.argv.length > 2 ? process.argv : [...process.argv, "--help"]).catch((error: Error) => {
         console.error(`\n${process.env.KUBEADM_HA_DEBUG ? error.stack : error.message}`);
     });
+}
+
+/** commander would take the next flag as the value. */
+function refuseMissingValues(command: Command): void {
+    for (const { required, long, short, flags } of command.options) {
+        const words = process.argv;
+        if (required && words.some((word, at) => [long, short].includes(word) && words[at + 1]?.startsWith("-"))) {
+            command.error(`error: option '${flags}' argument missing`);
+        }
+    }
 }
 
 interface StackCommand {

@@ -50,17 +50,19 @@ function groupsOf(hosts: { name: string; role: string }[]): string[][] {
     ]);
 }
 
-/** Adds what a host has found in a later group, without repeating what it had found before. */
+/** Adds the connections of a later group. A host that fails in one group counts as not checked. */
 function merged(first: HostReport | undefined, later: HostReport): HostReport {
-    const both = <Key extends "findings" | "unreached" | "roundTrips" | "lost">(key: Key): HostReport[Key] => {
-        const all = [...(first?.[key] ?? []), ...later[key]];
-        return [...new Map(all.map((one) => [JSON.stringify(one), one])).values()] as HostReport[Key];
-    };
+    if (!first || later.ahead === undefined) {
+        return later;
+    }
+    const both = <Entry extends { host: string }>(known: Entry[], more: Entry[]): Entry[] => [
+        ...known,
+        ...more.filter(({ host }) => !known.some((one) => one.host === host)),
+    ];
     return {
-        ...(first ?? later),
-        findings: both("findings"),
-        unreached: both("unreached"),
-        roundTrips: both("roundTrips"),
-        lost: both("lost"),
+        ...first,
+        unreached: both(first.unreached, later.unreached),
+        roundTrips: both(first.roundTrips, later.roundTrips),
+        lost: both(first.lost, later.lost),
     };
 }

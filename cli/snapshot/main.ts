@@ -20,10 +20,13 @@ export async function run(stack: Stack, { list, test, key, json }: Options): Pro
     const failures: string[] = [];
     const reports: object[] = [];
     for (const cluster of clusters) {
+        if (clusters.length > 1) {
+            say(`Cluster ${cluster.name}:`);
+        }
         const report = (words: string, data: object): void => {
             reports.push({ cluster: cluster.name, ...data });
             if (!json) {
-                console.log(clusters.length > 1 ? `Cluster ${cluster.name}\n${words}` : words);
+                console.log(words);
             }
         };
         if (test) {

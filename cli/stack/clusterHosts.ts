@@ -2,7 +2,6 @@ import * as pulumi from "@pulumi/pulumi";
 import type { Login } from "../../components/ssh/runOnHosts";
 import { SshAccess } from "../../components/ssh/sshAccess";
 import { type ClusterPlan, planCluster } from "../../config/clusterPlan";
-import { possibleSecrets } from "../../config/clusterSecrets";
 import { readStack } from "../../config/stackConfig";
 import { rememberSecrets } from "../../config/validation/secrets";
 import { type ClusterInState, hostsOf } from "./clusterInState";
@@ -43,8 +42,8 @@ export function hostsInState(cluster: ClusterInState): ClusterHosts {
             `The state does not have the configuration of the cluster ${cluster.name}. Run 'pulumi up': it records it once the masters have joined.`,
         );
     }
-    const { config, masterCount, hasSecrets } = cluster.applied;
-    rememberSecrets(hasSecrets ? possibleSecrets(config) : []);
+    const { config, masterCount, secrets } = cluster.applied;
+    rememberSecrets(secrets);
     const hosts = new Map(hostsOf(cluster).map((host) => [host.name, host]));
     return { plan: planCluster(config, masterCount, cluster.name), loginOf: (name) => hosts.get(name) };
 }

@@ -32,7 +32,7 @@ export class Stack {
     ) {}
 
     /**
-     * Sets this process's folder and environment to those of the stack, and keeps its secrets out of what is printed.
+     * Sets this process's folder and environment to those of the stack.
      * @throws Error with the message of the CLI if there is no such stack, or if two backends have one
      */
     static async open(
@@ -62,15 +62,22 @@ export class Stack {
             );
         }
         Object.assign(process.env, found[0].environment);
+        return new Stack(name, flags, cluster);
+    }
+
+    /**
+     * The configuration with secrets in plain text, by full names: "kubeadm-ha:cluster". From now on, the console hides
+     * these secrets, as the engine does.
+     */
+    settings(): Record<string, string> {
         for (const method of ["log", "error"] as const) {
             const print = console[method];
             console[method] = (...words: unknown[]): void => print(masked(format(...words)));
         }
-        return new Stack(name, flags, cluster);
+        return this.readSettings();
     }
 
-    /** The configuration with secrets in plain text, by full names: "kubeadm-ha:cluster". */
-    settings(): Record<string, string> {
+    private readSettings(): Record<string, string> {
         const config: Record<string, { value: string; objectValue?: unknown; secret?: boolean }> = JSON.parse(
             this.pulumi(["config", "--json", "--show-secrets"]),
         );
@@ -101,7 +108,7 @@ export class Stack {
     async clusters(say: (words: string) => void): Promise<ClusterInState[]> {
         const clusters = this.clustersInState();
         try {
-            await addConfiguredLogins(clusters, this.settings());
+            await addConfiguredLogins(clusters, this.readSettings());
         } catch (error) {
             say(
                 `Logs in as the last 'pulumi up' did, because the configuration cannot be used: ${(error as Error).message}`,

@@ -5,7 +5,7 @@ import { type KeptSettings, keptSettings } from "../../config/newClusterDefaults
 import type { ClusterConfig } from "../../config/schema/cluster";
 import type { SshSecrets } from "../../config/sshSecrets";
 import { newest } from "../../config/upgradePolicy";
-import { hasSecretAt } from "../../config/validation/secrets";
+import { rememberedSecrets } from "../../config/validation/secrets";
 import { grantAccess } from "../addons/access";
 import { Addons } from "../addons/addons";
 import { publishCaBundle } from "../addons/caBundle";
@@ -340,6 +340,6 @@ function planArgs(name: string, args: KubeadmClusterArgs) {
     const runnerName = chooseRunner(plan);
     const secrets = { sshPrivateKey, sshPrivateKeyPassword, sudoPassword, sudoPasswords };
     const access = new SshAccess(plan, secrets, machines, runnerName);
-    const applied: AppliedConfig = { config, masterCount, hasSecrets: hasSecretAt("cluster") };
+    const applied: AppliedConfig = { config, masterCount, secrets: [...rememberedSecrets()] };
     return { plan, applied, runnerName, access, etcdClientKey, s3SecretAccessKey };
 }

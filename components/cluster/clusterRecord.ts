@@ -5,6 +5,7 @@ import type { ClusterPlan } from "../../config/clusterPlan";
 import type { ClusterConfig } from "../../config/schema/cluster";
 import { changeMistakes, changeWarnings, type SettingsRecord, settingsRecord } from "../../config/settingChanges";
 import { ConfigError } from "../../config/validation/configError";
+import type { Secret } from "../../config/validation/secrets";
 import { irreplaceableOutput } from "../pulumi/irreplaceable";
 import type { ResourceOutputs } from "../pulumi/lastOutputs";
 import { nameInUrn } from "../pulumi/nameInUrn";
@@ -25,8 +26,7 @@ export interface ClusterRecord {
 export interface AppliedConfig {
     config: ClusterConfig;
     masterCount?: number;
-    /** Whether some value of `config` was a secret. */
-    hasSecrets: boolean;
+    secrets: Secret[];
 }
 
 interface Fingerprint {

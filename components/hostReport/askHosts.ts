@@ -38,6 +38,12 @@ export async function askHosts<Answer>(
     const outcomes = await runOnHosts(commands, { runner: new HostRunner(timeouts) });
     return places.map(({ settings: _, ...place }, index) => {
         const outcome = outcomes[index];
-        return "failed" in outcome ? { ...place, silent: outcome.failed } : { ...place, answer: parse(outcome.stdout) };
+        try {
+            return "failed" in outcome
+                ? { ...place, silent: outcome.failed }
+                : { ...place, answer: parse(outcome.stdout) };
+        } catch (error) {
+            return { ...place, silent: (error as Error).message };
+        }
     });
 }

@@ -1,8 +1,5 @@
 import { strict as assert } from "node:assert";
-import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { projectFolder } from "../../toolchain/projectState";
 import { StandInCluster } from "../support/engine/standInCluster";
 
 const mark = "zq7marked";
@@ -47,20 +44,20 @@ for (const runner of ["command", "plugin"] as const) {
         }
 
         it("are not shown by npm run config, unlike the settings beside them", () => {
-            const { stack } = cluster;
-            const args = [
-                join(projectFolder, "toolchain", "cli.ts"),
-                "config",
-                "--stack",
-                stack.name,
-                "--cwd",
-                stack.folder,
-            ];
-            const tsx = join(projectFolder, "node_modules", ".bin", "tsx");
-            const { stdout, stderr } = spawnSync(tsx, args, { env: stack.environment(), encoding: "utf8" });
+            const { stdout, stderr } = cluster.stack.command("config");
             assertUnmarked(stdout + stderr);
             assert.match(stdout, /\.auth\.password: "\[secret\]"/, stderr);
             assert.match(stdout, /^ssh\.privateKeyFile: "\//m);
+        });
+
+        it("are hidden alone if the commands read the configuration from the state", () => {
+            cluster.hosts.answer("127.0.0.11", `fault\tetcd-prefix is /${mark}2\tlook\n`);
+            const { output } = cluster.stack.status("--cluster", "c");
+            assert.match(output, /m1: etcd-prefix is \[secret\]/);
+            cluster.hosts.answer("127.0.0.11", `name=/${mark}2\ttaken=now\tsize=1\tkeys=1\n`);
+            const { stdout } = cluster.stack.command("snapshot", "--list");
+            assert.match(stdout, new RegExp(`^/${mark}2 `, "m"), "a name that is changed cannot be restored");
+            cluster.hosts.answer("127.0.0.11", "");
         });
 
         it("are not in the error about a change, which the secret record still finds", () => {

@@ -1,4 +1,4 @@
-/** Fields of a step that the check in ci/ reads. All other fields change from run to run. */
+/** Fields of a step that check-plan reads. All other fields change from run to run. */
 interface Step {
     op: string;
     urn: string;
@@ -15,7 +15,7 @@ interface State {
 
 /**
  * Removes from a plan of `pulumi preview --json` what changes from run to run. The result is text for a golden file,
- * with one line for each step, sorted. The check in ci/ still accepts it as a plan.
+ * with one line for each step, sorted. check-plan still accepts it as a plan.
  */
 export function reducedPlan(planFile: string): string {
     const { steps, changeSummary } = JSON.parse(planFile) as { steps: Step[]; changeSummary: Record<string, number> };

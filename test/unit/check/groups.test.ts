@@ -1,6 +1,8 @@
 import { strict as assert } from "node:assert";
 import { setImmediate as later } from "node:timers/promises";
 import { check } from "../../../cli/check/check";
+import { placesOf } from "../../../components/hostFiles/places";
+import { askHosts } from "../../../components/hostReport/askHosts";
 import { HostRunner } from "../../../components/ssh/hostRunner";
 import { hostsAtOnce, runOnHosts } from "../../../components/ssh/runOnHosts";
 import { planCluster } from "../../../config/clusterPlan";
@@ -12,6 +14,7 @@ describe("commands on many hosts", () => {
     const workers = Array.from({ length: 120 }, (_, index) => ({ name: `w${index}`, host: `198.51.100.${index + 1}` }));
     const running = new Set<string>();
     let most: number;
+    let calls = 0;
 
     beforeEach(() => {
         most = 0;
@@ -26,7 +29,7 @@ describe("commands on many hosts", () => {
             );
             await later();
             running.delete(host);
-            return ["yellow\tthe disk is small", ...lines].join("\n");
+            return [`yellow\tthe disk took ${++calls} ms`, "time\t1", ...lines].join("\n");
         };
     });
     afterEach(() => {
@@ -44,6 +47,12 @@ describe("commands on many hosts", () => {
     it("fail for a host without a login", async () => {
         const [outcome] = await runOnHosts([{ command: "true", stdin: "" }], {});
         assert.match((outcome as { failed: string }).failed, /has not prepared it yet/);
+    });
+
+    it("report an answer that cannot be read as that of a silent host", async () => {
+        const question = { script: "cis/cis.sh", scripts: [], parse: JSON.parse };
+        const asked = await askHosts(question, placesOf(planCluster(smallCluster())), loginOf);
+        assert.match(asked.find((host) => "silent" in host)?.silent ?? "", /not valid JSON/);
     });
 
     it("check hosts that connect to each other at the same time, and report each host once", async () => {
