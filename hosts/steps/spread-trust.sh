@@ -1,5 +1,6 @@
 # spread-trust: makes pods and clients trust the CAs that the masters trust now. Pods read them from a ConfigMap in
-# their namespace, many only at their start. Restarts the workloads of Kubernetes itself, and lists the others.
+# their namespace, many only at their start. Restarts the workloads of Kubernetes itself and of the pod network, and
+# lists the others.
 # Source: https://kubernetes.io/docs/tasks/tls/manual-rotation-of-ca-certificates/
 set -euo pipefail
 . "$STEP_LIB/core/receive.sh"
@@ -9,11 +10,13 @@ set -euo pipefail
 . "$STEP_LIB/node/ca-bundle.sh"
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/kubectl.sh"
+. "$STEP_LIB/node/network-addons.sh"
 . /etc/kubeadm-ha/host.conf
 
 # Records for which CAs a workload was restarted.
 readonly annotation=kubeadm-ha/trusted-cas
-readonly restarted_here=(kube-system/daemonset/kube-proxy kube-system/deployment/coredns kube-flannel/daemonset/kube-flannel-ds)
+# The step fails if one of these does not restart. The user may have installed the other add-ons, with any strategy.
+readonly required=(kube-system/daemonset/kube-proxy kube-system/deployment/coredns kube-flannel/daemonset/kube-flannel-ds)
 
 # Checks whether kube-controller-manager has updated the CAs in every namespace.
 published() {
@@ -46,15 +49,21 @@ restart() {
     run kube --namespace "$namespace" patch "$workload" --patch "{\"spec\":{\"template\":{\"metadata\":{\"annotations\":{\"$annotation\":\"$cas\"}}}}}" \
       || die "$1 could not be restarted"
   fi
-  run kube_within 600 --namespace "$namespace" rollout status "$workload" || die "$1 has not restarted within 10 minutes" \
-    "look at its pods (kubectl --namespace $namespace describe pods), then run 'pulumi up' again"
+  if [[ " ${required[*]} " == *" $1 "* ]]; then
+    run kube_within 600 --namespace "$namespace" rollout status "$workload" || die "$1 has not restarted within 10 minutes" \
+      "look at its pods (kubectl --namespace $namespace describe pods), then run 'pulumi up' again"
+  else
+    run kube_within 300 --namespace "$namespace" rollout status "$workload" \
+      || say "$1 has not restarted yet. Before the next phase, see that all its pods have (kubectl --namespace $namespace rollout status $workload)"
+  fi
+  if [[ $workload == deployment/* ]]; then restarted+="|${1##*/}-[^-]+"; else restarted+="|${1##*/}"; fi
 }
 
 # Prints the other pods that have the CAs from the ConfigMap, one "NAMESPACE/NAME" per line.
 others_that_trust() {
   kube get pods --all-namespaces --no-headers --output \
     'custom-columns=NAMESPACE:.metadata.namespace,NAME:.metadata.name,FROM:.spec.volumes[*].projected.sources[*].configMap.name' \
-    | awk '/kube-root-ca\.crt/ && $2 !~ /^(kube-proxy|coredns|kube-flannel-ds)-/ { print $1 "/" $2 }'
+    | awk -v restarted="^(${restarted#|})-[^-]+\$" '/kube-root-ca\.crt/ && $2 !~ restarted { print $1 "/" $2 }'
 }
 
 name_others() {
@@ -68,7 +77,8 @@ trap remove_identity EXIT
 receive_files
 wait_until 120 "every namespace has the current CAs (ConfigMap kube-root-ca.crt)" published
 tell_cluster_info
-for each in "${restarted_here[@]}"; do restart "$each"; done
+restarted='' # patterns for the names of their pods, without the last part
+for each in kube-system/daemonset/kube-proxy kube-system/deployment/coredns "${addon_workloads[@]}"; do restart "$each"; done
 if noted spread-trust; then
   name_others
   forget_note spread-trust

@@ -6,6 +6,7 @@
 readonly lib_foreign_files=1
 . "$STEP_LIB/core/disk.sh"
 . "$STEP_LIB/core/say.sh"
+. "$STEP_LIB/node/network-addons.sh"
 
 readonly shared_folders=(/etc/kubernetes/manifests /etc/cni/net.d /var/lib/cni) etcd_data=/var/lib/etcd member_manifest=/etc/kubernetes/manifests/etcd.yaml
 # Names of these files before the first attempt to join, one per line.
@@ -67,7 +68,8 @@ put_back_foreign_files() {
 keep_unknown_files() {
   local files
   files=$(files_in /etc/kubernetes/manifests /etc/cni/net.d | grep -vxFf "$foreign_files" \
-    | grep -v -e '/\(kube-apiserver\|kube-controller-manager\|kube-scheduler\|etcd\)\.yaml$' -e '/10-flannel\.conflist$') || return 0
+    | grep -v -e '/\(kube-apiserver\|kube-controller-manager\|kube-scheduler\|etcd\)\.yaml$' \
+    | grep -vxF "$(printf '/etc/cni/net.d/%s\n' "${addon_cni_files[@]}")") || return 0
   pack_files "$removed_files" <<<"$files"
   say "removes these files, with a backup in $removed_files: ${files//$'\n'/ }"
 }

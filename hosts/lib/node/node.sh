@@ -7,6 +7,7 @@ readonly lib_node=1
 . "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/node/foreign-files.sh"
 . "$STEP_LIB/node/identity.sh"
+. "$STEP_LIB/node/network-addons.sh"
 . "$STEP_LIB/node/packet-rules.sh"
 . "$STEP_LIB/node/retained-data.sh"
 
@@ -81,13 +82,9 @@ remove_node_files() {
   run systemctl daemon-reload || true
   remove_markers
   rm -f "$nothing_to_retain"
+  unpin_addon_programs
   remove_pod_links
   clear_packet_rules
-}
-
-remove_pod_links() {
-  local link
-  for link in cni0 flannel.1; do ip link delete "$link" 2>/dev/null || true; done
 }
 
 # Called only while kubelet is stopped, because it would start the pods again.

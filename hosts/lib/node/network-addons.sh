@@ -1,0 +1,30 @@
+# shellcheck shell=bash
+# What flannel, Calico and Cilium leave on a node, and run in the cluster. A host does not know which of them its cluster
+# has: the user may have installed it. config/networkAddons.ts has the same names, and their sources.
+
+[[ -v lib_network_addons ]] && return
+readonly lib_network_addons=1
+
+readonly addon_links=(
+  cni0 flannel.1
+  vxlan.calico vxlan-v6.calico wireguard.cali wg-v6.cali bpfin.cali bpfout.cali
+  cilium_host cilium_net cilium_vxlan cilium_geneve cilium_wg0 lxc_health
+)
+# How the names of their iptables chains start.
+readonly addon_chains=(FLANNEL- cali- CILIUM_ OLD_CILIUM_)
+readonly addon_nft_tables=(calico calico-arp)
+readonly addon_cni_files=(10-flannel.conflist 10-calico.conflist 05-cilium.conflist)
+# NAMESPACE/KIND/NAME
+readonly addon_workloads=(
+  {kube-flannel,kube-system}/daemonset/kube-flannel-ds
+  {kube-system,calico-system}/{daemonset/calico-node,deployment/calico-kube-controllers,deployment/calico-typha}
+  kube-system/{daemonset/cilium,deployment/cilium-operator}
+)
+
+remove_pod_links() {
+  local link
+  for link in "${addon_links[@]}"; do ip link delete "$link" 2>/dev/null || true; done
+}
+
+# Cilium's programs stay attached to the host's links and sockets for as long as they are pinned.
+unpin_addon_programs() { rm -rf /sys/fs/bpf/cilium /sys/fs/bpf/tc/globals/cilium_* 2>/dev/null || true; }

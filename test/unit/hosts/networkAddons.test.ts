@@ -1,0 +1,118 @@
+import { strict as assert } from "node:assert";
+import { networkAddons } from "../../../config/networkAddons";
+import { HostFolder } from "../../support/hostFolder";
+import { testCa } from "../../support/pki/testCa";
+
+describe("network add-ons on hosts", () => {
+    let host: HostFolder;
+    beforeEach(() => {
+        host = new HostFolder();
+    });
+    afterEach(() => host.remove());
+
+    it("have the same names as in the records", () => {
+        const all = Object.values(networkAddons);
+        const wanted = {
+            links: all.flatMap(({ links }) => links),
+            chains: all.flatMap(({ chains }) => chains),
+            nft_tables: all.flatMap(({ nftTables }) => nftTables),
+            cni_files: all.map(({ cniFile }) => cniFile),
+            workloads: all
+                .flatMap(({ agent, controllers }) => [agent, ...controllers])
+                .flatMap(({ kind, name, namespaces }) =>
+                    namespaces.map((namespace) => `${namespace}/${kind.toLowerCase()}/${name}`),
+                ),
+        };
+        for (const [list, names] of Object.entries(wanted)) {
+            const { stdout } = host.run(["node/network-addons"], `echo "\${addon_${list}[@]}"`);
+            assert.deepEqual(stdout.trim().split(" ").sort(), names.sort());
+        }
+    });
+
+    it("lose their links, tables and pinned programs when the node is reset", () => {
+        for (const file of ["cilium/socketlb/link", "tc/globals/cilium_lxc", "tc/globals/other"]) {
+            host.write(`sys/fs/bpf/${file}`, "");
+        }
+        const { stdout, stderr } = host.run(
+            ["node/node"],
+            `for name in run remove_pods remove_markers iptables-save ip6tables-save; do eval "$name() { :; }"; done
+            ip() { echo "$*"; }
+            nft() { echo "$*"; }
+            remove_node_files`,
+        );
+        assert.equal(stderr, "");
+        const calls = ["link delete flannel.1", "link delete vxlan.calico", "link delete cilium_host"];
+        for (const call of [...calls, "delete table ip kube-proxy", "delete table ip calico"]) {
+            assert.ok(stdout.split("\n").includes(call), call);
+        }
+        assert.ok(!host.has("sys/fs/bpf/cilium") && !host.has("sys/fs/bpf/tc/globals/cilium_lxc"));
+        assert.ok(host.has("sys/fs/bpf/tc/globals/other"));
+    });
+
+    // The forms of the rules: Calico's felix/rules/static.go, and Cilium's pkg/datapath/iptables/custom_chain.go.
+    it("lose their packet rules, while those of other programs stay", () => {
+        const removed = [
+            'INPUT -m comment --comment "cali:hash" -j cali-INPUT',
+            'INPUT -m comment --comment "cilium-feeder: CILIUM_INPUT" -j CILIUM_INPUT',
+            'FORWARD -m comment --comment "cali:hash" -m mark --mark 0x10000/0x10000 -j ACCEPT',
+        ];
+        const others = ["INPUT -j california", 'cali-INPUT -m comment --comment "cali:hash" -j ACCEPT'];
+        const input = [
+            "*filter",
+            ...["cali-INPUT", "CILIUM_INPUT", "california"].map((chain) => `:${chain} - [0:0]`),
+            ...[...removed, ...others].map((rule) => `-A ${rule}`),
+            "COMMIT",
+        ].join("\n");
+        assert.deepEqual(host.run(["node/packet-rules"], "without_node_chains", { input }).stdout.trim().split("\n"), [
+            "*filter",
+            ...removed.map((rule) => `-D ${rule}`),
+            ...["-F cali-INPUT", "-F CILIUM_INPUT", "-X cali-INPUT", "-X CILIUM_INPUT"],
+            "COMMIT",
+        ]);
+    });
+
+    describe("in the step spread-trust", () => {
+        const ofKubernetes = ["kube-system/daemonset/kube-proxy", "kube-system/deployment/coredns"];
+        const ofCalico = ["calico-system/daemonset/calico-node", "calico-system/deployment/calico-typha"];
+
+        it("are restarted, and only other pods are left to the user", () => {
+            const pods = ["coredns-5d7-x2x4z", "calico-node-x2x4z", "calico-typha-5d7-x2x4z", "calico-node-web-x2x4z"];
+            const { status, restarted, stderr } = spreadTrust([...ofKubernetes, ...ofCalico], pods);
+            assert.equal(status, 0, stderr);
+            assert.deepEqual(restarted, [...ofKubernetes, ...ofCalico]);
+            assert.match(stderr, /1 pods started with the previous CAs.*\(some\/calico-node-web-x2x4z …/);
+        });
+
+        it("do not stop the rotation if they are slow, except for the flannel of this program", () => {
+            const { status, stderr } = spreadTrust(["kube-system/daemonset/cilium"], [], "false");
+            assert.equal(status, 0, stderr);
+            assert.match(stderr, /kube-system\/daemonset\/cilium has not restarted yet/);
+            assert.equal(spreadTrust(["kube-flannel/daemonset/kube-flannel-ds"], [], "false").status, 1);
+        });
+
+        /** Runs the step in a cluster with these workloads and pods. */
+        function spreadTrust(workloads: string[], pods: string[], rollout = "true") {
+            host.write("etc/kubeadm-ha/host.conf", "ENDPOINT=192.0.2.10:6443\n");
+            host.write("run/kubeadm-ha/cluster-ca.crt", testCa.certificate);
+            const { status, stdout, stderr } = host.run(
+                ["core/receive", "core/wait", "node/annotations", "node/kubectl"],
+                `exec 3>&1
+                receive_files() { :; }
+                wait_until() { :; }
+                noted() { :; }
+                kube_within() { ${rollout}; }
+                kube() {
+                  case $* in
+                    *cluster-info) return 1 ;;
+                    'get pods '*) printf 'some %s kube-root-ca.crt\\n' ${pods.join(" ")} ;;
+                    *' patch '*) echo "$2/$4" >&3 ;;
+                    *) if [[ " ${workloads.join(" ")} " == *" $3/$5 "* ]]; then echo "\${5#*/} "; fi ;;
+                  esac
+                }
+                . scripts/steps/spread-trust.sh`,
+                { env: { STEP_REASON: `${host.path}/reason` } },
+            );
+            return { status, stderr, restarted: stdout.trim().split("\n") };
+        }
+    });
+});
