@@ -22,7 +22,7 @@ const ofAdopted = "the nodes of an adopted cluster keep their settings. Change t
 /** Returns the cluster's settings that are marked "join only", and those that this kind of cluster does not apply. */
 export function unappliedSettings(plan: ClusterPlan): UnappliedSetting[] {
     return [
-        ...settingsAt(plan, ["kubeadm.joinConfiguration", "kubeadm.nodeRegistration"], atJoin),
+        ...settingsAt(plan, ["kubeadm.joinConfiguration", "kubeadm.nodeRegistration", "cloudProvider"], atJoin),
         ...settingsAt(plan, ["kubeadm.initConfiguration"], "it only applies when the cluster is created"),
         ...(plan.adopted ? adoptedSettings(plan) : controlPlaneSettings(plan)),
         ...packageSettings(plan),

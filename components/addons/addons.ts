@@ -4,14 +4,23 @@ import { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { withSecretsMarked } from "../pulumi/keepSecret";
+import { installChart } from "./chart";
+import { cilium } from "./cilium";
 import { flannel } from "./flannel";
-import { Manifest } from "./manifest";
+import { HandOver } from "./handOver";
+import { addonManifests, type LoadedManifest } from "./loadManifest";
+import { Manifest, type ManifestOptions } from "./manifest";
+import { leftToHelm, type NetworkPart } from "./networkChange";
 import { type NetworkManifest, networkManifest } from "./networkManifest";
 
 export interface AddonsArgs {
     plan: ClusterPlan;
     /** Default: it is read from the file or URL in `plan`. */
     manifest?: NetworkManifest;
+    /** Those of `addons`, by name. Default: they are read from the files or URLs in `plan`. */
+    manifests?: Map<string, LoadedManifest>;
+    /** The pod network in the state. */
+    presentNetwork?: Promise<NetworkPart[]>;
     kubeconfig: pulumi.Input<string>;
     /** When it is deleted, everything in the cluster is gone, too. */
     wholeCluster: pulumi.Resource;
@@ -20,6 +29,8 @@ export interface AddonsArgs {
     granted: pulumi.Resource;
     /** Every master has checked that the cluster can have the configured network. */
     prepared: pulumi.Resource[];
+    /** The masters have the configured version, settings and endpoint. */
+    reconciled?: pulumi.Resource[];
     nodes: LabelledNode[];
 }
 
@@ -29,10 +40,12 @@ interface LabelledNode {
     joined: pulumi.Resource;
 }
 
-/** Resources inside the cluster: its network and the labels of its nodes. */
+/** Resources inside the cluster: its network, the user's add-ons, and the labels of its nodes. */
 export class Addons extends pulumi.ComponentResource {
     /** The objects of the pod network, if this program installs one. */
-    readonly podNetwork: pulumi.Output<Manifest>[];
+    readonly podNetwork: pulumi.Output<pulumi.Resource>[];
+    /** The charts and manifests of `addons`. */
+    private readonly listed: pulumi.Resource[] = [];
     private madeProvider?: Provider;
 
     constructor(
@@ -42,6 +55,7 @@ export class Addons extends pulumi.ComponentResource {
     ) {
         super("kubeadm:index:Addons", name, {}, opts);
         this.podNetwork = this.network();
+        this.installListed();
         for (const node of args.nodes) {
             this.labels(node);
         }
@@ -63,23 +77,61 @@ export class Addons extends pulumi.ComponentResource {
         return this.madeProvider;
     }
 
-    private network(): pulumi.Output<Manifest>[] {
-        const { plan, wholeCluster, initialized, prepared, manifest = networkManifest(plan) } = this.args;
+    private network(): pulumi.Output<pulumi.Resource>[] {
+        const { plan, prepared, reconciled = [], presentNetwork = Promise.resolve([]) } = this.args;
         const { cni, podSubnet } = plan.network;
+        const name = `${this.name}-network`;
         if (cni === "none") {
             return [];
         }
-        if (manifest?.warning) {
-            pulumi.log.warn(manifest.warning, this);
+        const options = this.optionsAfter(prepared);
+        if (cni === "cilium") {
+            const chart = cilium(plan);
+            const release = presentNetwork.then((present) => {
+                const objects = leftToHelm(plan, present);
+                const retained = objects.length > 0 ? [new HandOver(name, objects, chart, options)] : [];
+                // Its agents may use the endpoint, and a new one works only after the masters have it.
+                return installChart(name, chart, this.optionsAfter([...prepared, ...reconciled, ...retained]));
+            });
+            return [pulumi.output(release)];
         }
-        const objects = manifest?.objects ?? flannel({ podSubnet, pluginOnHosts: plan.packages.source === "bundle" });
-        const options = {
-            parent: this,
-            provider: this.provider,
-            after: [initialized, ...prepared],
-            deletedWith: wholeCluster,
+        const { manifest = networkManifest(plan) } = this.args;
+        const loaded = manifest ?? {
+            objects: flannel({ podSubnet, pluginOnHosts: plan.packages.source === "bundle" }),
         };
-        return [pulumi.output(objects).apply((known) => new Manifest(`${this.name}-network`, known, options))];
+        return [pulumi.output(Promise.resolve().then(() => this.manifest(name, loaded, options)))];
+    }
+
+    /** Each add-on comes after the previous one, whose CRDs it may need. */
+    private installListed(): void {
+        const { plan, prepared, reconciled = [], nodes, manifests = addonManifests(plan) } = this.args;
+        for (const [index, { chart, ...addon }] of plan.addons.entries()) {
+            const name = `${this.name}-listed-${addon.name}`;
+            const after = [...prepared, ...reconciled, ...(index === 0 ? this.podNetwork : this.listed.slice(-1))];
+            if (chart === undefined) {
+                this.listed.push(
+                    this.manifest(name, manifests.get(addon.name) as LoadedManifest, this.optionsAfter(after)),
+                );
+            } else {
+                // Helm waits for a chart's hooks, and their pods need nodes.
+                const options = this.optionsAfter([...after, ...nodes.map(({ joined }) => joined)]);
+                this.listed.push(
+                    installChart(name, { ...addon, chart, valuesFrom: `cluster.addons[${index}].values` }, options),
+                );
+            }
+        }
+    }
+
+    private manifest(name: string, { objects, warning }: LoadedManifest, options: ManifestOptions): Manifest {
+        if (warning) {
+            pulumi.log.warn(warning, this);
+        }
+        return new Manifest(name, objects, options);
+    }
+
+    private optionsAfter(resources: pulumi.Input<pulumi.Resource>[]): ManifestOptions {
+        const { initialized, wholeCluster } = this.args;
+        return { parent: this, provider: this.provider, after: [initialized, ...resources], deletedWith: wholeCluster };
     }
 
     /** Patches the labels and does not replace them, so that labels from others stay. */

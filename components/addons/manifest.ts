@@ -6,19 +6,22 @@ export type { KubernetesObject };
 /** Kinds that other objects of the same manifest need first. */
 const first = ["Namespace", "CustomResourceDefinition"];
 
+export interface ManifestOptions extends pulumi.ComponentResourceOptions {
+    deletedWith: pulumi.Resource;
+    after: pulumi.Input<pulumi.Resource>[];
+}
+
+export const manifestType = "kubeadm:index:Manifest";
+
 /**
  * The objects of a manifest, one plain resource each. No other form can be previewed while the API server is
  * unreachable. Nothing waits for readiness, because pods wait for nodes and, without a network, nodes wait for pods.
  */
 export class Manifest extends pulumi.ComponentResource {
-    constructor(
-        name: string,
-        objects: KubernetesObject[],
-        opts: pulumi.ComponentResourceOptions & { deletedWith: pulumi.Resource; after: pulumi.Resource[] },
-    ) {
+    constructor(name: string, objects: KubernetesObject[], opts: ManifestOptions) {
         const { deletedWith, after, ...options } = opts;
-        super("kubeadm:index:Manifest", name, {}, options);
-        const create = (object: KubernetesObject, dependsOn: pulumi.Resource[]) =>
+        super(manifestType, name, {}, options);
+        const create = (object: KubernetesObject, dependsOn: pulumi.Input<pulumi.Resource>[]) =>
             new ManifestObject(`${name}-${nameOf(object)}`, withoutWaiting(object), {
                 parent: this,
                 deletedWith,
@@ -41,7 +44,8 @@ class ManifestObject extends pulumi.CustomResource {
     }
 }
 
-function nameOf({ kind, metadata }: KubernetesObject): string {
+/** The end of the name of an object's resource. */
+export function nameOf({ kind, metadata }: KubernetesObject): string {
     return [kind.toLowerCase(), metadata.namespace, metadata.name].filter(Boolean).join("-");
 }
 

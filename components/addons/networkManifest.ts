@@ -1,35 +1,35 @@
+import { createHash } from "node:crypto";
 import type { ClusterPlan } from "../../config/clusterPlan";
-import { download } from "../../config/files/download";
-import { FileError, orFileError } from "../../config/files/fileError";
-import { type KubernetesObject, readManifest } from "../../config/files/readManifest";
-import { readText } from "../../config/files/readText";
-import { ConfigError } from "../../config/validation/configError";
-import { maskedAbout } from "../../config/validation/secrets";
+import type { FileText } from "../../config/files/decode";
+import { FileError } from "../../config/files/fileError";
+import { calico, calicoManifest } from "./calico";
+import { type LoadedManifest, loadManifest } from "./loadManifest";
 
-const path = "cluster.network.cni.manifest";
-
-/** The user's manifest of the pod network. */
-export interface NetworkManifest {
-    objects: KubernetesObject[];
-    warning?: string;
-}
+/** The manifest of the pod network: the user's, or Calico's. */
+export type NetworkManifest = LoadedManifest;
 
 /**
- * Reads the manifest from its file or URL; undefined if the cluster has none. The checks of the configuration download
- * nothing, so that commands such as `status` work without the URL.
+ * Reads the manifest from its file or URL; undefined if the cluster has none.
  * @param cluster name of the cluster, for error messages
  * @throws ConfigError
  */
-export function networkManifest({ network: { cni } }: ClusterPlan, cluster?: string): NetworkManifest | undefined {
-    if (typeof cni === "string") {
-        return undefined;
+export function networkManifest({ network }: ClusterPlan, cluster?: string): NetworkManifest | undefined {
+    const { cni, cniSource } = network;
+    if (cni === "calico") {
+        return loadManifest(cniSource ?? calicoManifest.url, "cluster.network.cniSource", cluster, (objects, file) => {
+            if (cniSource === undefined) {
+                requirePinned(file);
+            }
+            return calico(objects, network);
+        });
     }
-    const manifest = orFileError(() => {
-        const file = cni.manifest.startsWith("https://") ? download(cni.manifest) : readText(cni.manifest);
-        return { objects: readManifest(file), warning: file.garbled && `${path}: ${maskedAbout(path, file.garbled)}` };
-    });
-    if (manifest instanceof FileError) {
-        throw new ConfigError([{ path, words: manifest.message }], cluster);
+    return typeof cni === "string" ? undefined : loadManifest(cni.manifest, "cluster.network.cni.manifest", cluster);
+}
+
+function requirePinned({ text, source }: FileText): void {
+    if (createHash("sha256").update(text).digest("hex") !== calicoManifest.sha256) {
+        throw new FileError(
+            `${source} is not the file that this version knows (SHA-256 ${calicoManifest.sha256}); download it, read it, and set it as a file`,
+        );
     }
-    return manifest;
 }

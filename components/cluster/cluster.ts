@@ -10,6 +10,7 @@ import { grantAccess } from "../addons/access";
 import { Addons } from "../addons/addons";
 import { publishCaBundle } from "../addons/caBundle";
 import { updateKubeadmAddons } from "../addons/kubeadmAddons";
+import { addonManifests } from "../addons/loadManifest";
 import { networkManifest } from "../addons/networkManifest";
 import { ExternalEtcd } from "../etcd/externalEtcd";
 import { requireSecretAccessKey, storeSnapshots } from "../etcd/snapshotStore";
@@ -121,6 +122,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         keepSecretsOutOfDebugLog();
         const { plan, applied, runnerName, access, etcdClientKey, s3SecretAccessKey } = planArgs(name, args);
         const manifest = networkManifest(plan, name);
+        const manifests = addonManifests(plan, name);
         const resources: pulumi.Resource[] = [];
         const transformations = [...(opts?.transformations ?? []), followRename, collectInto(resources)];
         super(clusterType, name, {}, { ...opts, transformations });
@@ -134,9 +136,16 @@ export class KubeadmCluster extends pulumi.ComponentResource {
 
         const init = new FirstMaster(name, plan, child);
         const wholeCluster = init.id;
-        const checked = checkState(this, { name, config: args, plan, runnerName, init, resources }).catch(
-            throwWithFixedMessage,
-        );
+        const networkObjects = manifest?.objects ?? [];
+        const checked = checkState(this, {
+            name,
+            config: args,
+            plan,
+            networkObjects,
+            runnerName,
+            init,
+            resources,
+        }).catch(throwWithFixedMessage);
         checked.catch(() => {}); // the outputs report it, but may begin to wait for it later
         // Every step needs the id, so none runs before this check.
         const clusterId = init.id.result.apply((id) => checked.then(() => id));
@@ -273,11 +282,17 @@ export class KubeadmCluster extends pulumi.ComponentResource {
             {
                 plan,
                 manifest,
+                manifests,
+                presentNetwork: checked.then(
+                    ({ network }) => network,
+                    () => [],
+                ),
                 kubeconfig: this.kubeconfig,
                 wholeCluster,
                 initialized,
                 granted,
                 prepared: masters.map(({ prepared }) => prepared),
+                reconciled: mastersReconciled.all,
                 nodes: [
                     ...masters.map((master) => ({ ...master.config, joined: mastersJoined.on(master) })),
                     ...workers.map((worker) => ({ ...worker.config, joined: workersJoined.on(worker) })),

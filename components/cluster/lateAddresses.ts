@@ -48,6 +48,12 @@ class Reader {
     private readonly sources = new Map<string, pulumi.Resource[]>();
 
     async read(value: unknown, path: string): Promise<unknown> {
+        if (isInValues(path) && pulumi.Output.isInstance(value)) {
+            return value;
+        }
+        if (isInValues(path) && pulumi.runtime.isRpcSecret(value)) {
+            return pulumi.secret(await this.read(pulumi.runtime.unwrapRpcSecret(value), path));
+        }
         if (pulumi.Output.isInstance(value)) {
             const from = new Set<pulumi.Resource>();
             const plain = await pulumi.runtime.serializeProperty(path, value, from, { keepOutputValues: false });
@@ -98,6 +104,9 @@ class Reader {
         return this.unknown.includes(`${path}.host`) ? { hostKey: standIn(".hostKey", 0), ...read } : read;
     }
 }
+
+/** The plan does not depend on an add-on's values, so each of them may be an Output or a secret. */
+const isInValues = (path: string) => /^(addons\[\d+\]\.values|network\.cniValues)\./.test(path);
 
 const isAddress = (path: string) => /\.(host|nodeIp|hostKey|address)$|(^|\.)endpoint$/.test(path);
 

@@ -1,19 +1,24 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import type { ClusterConfig } from "../../config/schema/cluster";
+import type { KubernetesObject } from "../addons/manifest";
+import { checkNetworkChange, type NetworkPart } from "../addons/networkChange";
+import { checkPodRanges } from "../addons/podRanges";
 import { lastResourceOutputs, type ResourceOutputs } from "../pulumi/lastOutputs";
 import { resolved } from "../pulumi/resolved";
 import { type ClusterRecord, checkedRecord } from "./clusterRecord";
 import { refuseFailingJoins } from "./failingJoins";
 import type { FirstMaster } from "./firstMaster";
 import { migrationWarnings, type RunnerName, refuseRunnerMismatch } from "./runnerChoice";
-import { stepsInState } from "./stepsInState";
-import { adviceForNewCluster, summary } from "./summary";
+import { networkInState, stepsInState } from "./stepsInState";
+import { adviceForNewCluster, isInitialized, summary } from "./summary";
 
 export interface StateCheckArgs {
     name: string;
     config: ClusterConfig;
     plan: ClusterPlan;
+    /** Those of the pod network's manifest, if it has one. */
+    networkObjects: KubernetesObject[];
     runnerName: RunnerName;
     init: FirstMaster;
     /** Those of the cluster. They are read after its constructor has returned. */
@@ -26,8 +31,8 @@ export interface StateCheckArgs {
  */
 export async function checkState(
     cluster: pulumi.Resource,
-    { name, config, plan, runnerName, init, resources }: StateCheckArgs,
-): Promise<{ state: ResourceOutputs; record: ClusterRecord }> {
+    { name, config, plan, networkObjects, runnerName, init, resources }: StateCheckArgs,
+): Promise<{ state: ResourceOutputs; record: ClusterRecord; network: NetworkPart[] }> {
     const state = await lastResourceOutputs().catch(({ message }: Error): undefined => {
         const words =
             "The state cannot be read, so only the hosts guard against replaced keys and a change of the runner";
@@ -35,17 +40,24 @@ export async function checkState(
     });
     const record = await checkedRecord(cluster, resources, plan, state ?? {});
     if (!state) {
-        return { state: {}, record };
+        return { state: {}, record, network: [] };
     }
-    const steps = stepsInState(state, name, await resolved(init.id.result));
+    const id = await resolved(init.id.result);
+    const steps = stepsInState(state, name, id);
+    const network = networkInState(state, name, id);
     refuseRunnerMismatch(runnerName, steps);
     refuseFailingJoins(plan, steps);
-    for (const warning of migrationWarnings(runnerName, plan, steps)) {
+    const hasNodes = steps.some((step) => step.name.endsWith("-join"));
+    for (const warning of [
+        ...checkNetworkChange(plan, networkObjects, network, hasNodes),
+        ...checkPodRanges(plan, networkObjects, !isInitialized(steps)),
+        ...migrationWarnings(runnerName, plan, steps),
+    ]) {
         pulumi.log.warn(warning, cluster);
     }
     pulumi.log.info(summary(plan, steps, await init.hostName()), cluster);
     for (const advice of adviceForNewCluster(config, steps)) {
         pulumi.log.info(advice, cluster);
     }
-    return { state, record };
+    return { state, record, network };
 }

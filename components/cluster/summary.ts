@@ -43,7 +43,7 @@ export function adviceForNewCluster(config: ClusterConfig, steps: StepInState[])
     );
 }
 
-function isInitialized(steps: StepInState[]): boolean {
+export function isInitialized(steps: StepInState[]): boolean {
     return steps.some(({ name }) => name === "first-master-found");
 }
 

@@ -172,10 +172,14 @@ function kubeProxyConfiguration(plan: ClusterPlan): Tree {
 function nodeRegistration(plan: ClusterPlan, host: NodeConfig): Tree {
     const address = nodeAddress(host);
     const ignored = plan.kubeadm.ignorePreflightErrors;
+    const kubeletExtraArgs = [
+        ...(address ? [{ name: "node-ip", value: address }] : []),
+        ...(plan.cloudProvider ? [{ name: "cloud-provider", value: plan.cloudProvider }] : []),
+    ];
     const own = {
         name: host.name,
         criSocket,
-        ...(address ? { kubeletExtraArgs: [{ name: "node-ip", value: address }] } : {}),
+        ...(kubeletExtraArgs.length > 0 ? { kubeletExtraArgs } : {}),
         ...(host.taints ? { taints: host.taints } : {}),
         ...(ignored.length > 0 ? { ignorePreflightErrors: ignored } : {}),
     };

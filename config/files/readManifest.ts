@@ -20,18 +20,17 @@ export interface KubernetesObject {
 type Path = (string | number)[];
 type Fail = (path: Path, cause: string) => FileError;
 
-/** A run checks its configuration several times, and a large manifest takes seconds to parse. */
-let last: { text: string; objects: KubernetesObject[] } | undefined;
+/** By their text. A run checks its configuration several times, and a large manifest takes seconds to parse. */
+const parsed = new Map<string, KubernetesObject[]>();
 
 /**
  * Returns the objects that `kubectl apply` would leave of a manifest.
- * @throws FileError if it is broken or has no object: the network's objects would be deleted from the cluster
+ * @throws FileError if it is broken or has no object: its previous objects would be deleted from the cluster
  */
 export function readManifest(file: FileText): KubernetesObject[] {
-    if (last?.text !== file.text) {
-        last = { text: file.text, objects: objectsOf(file) };
-    }
-    return last.objects;
+    const objects = parsed.get(file.text) ?? objectsOf(file);
+    parsed.set(file.text, objects);
+    return objects;
 }
 
 function objectsOf(file: FileText): KubernetesObject[] {
@@ -40,7 +39,7 @@ function objectsOf(file: FileText): KubernetesObject[] {
     );
     if (objects.length === 0) {
         throw new FileError(
-            `${file.source} has no Kubernetes object; did the command that wrote it fail? To install no network, set cni: none`,
+            `${file.source} has no Kubernetes object; did the command that wrote it fail? To install nothing, set cni: none, or remove the add-on from the list`,
         );
     }
     return [...new Map(objects.map((object) => [identityOf(object), object])).values()];

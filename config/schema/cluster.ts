@@ -1,11 +1,9 @@
 import { z } from "zod";
+import { addon } from "./addons";
 import { encryption } from "./encryption";
 import { etcd } from "./etcd";
 import { externalCa } from "./externalCa";
 import {
-    cidr,
-    domain,
-    filePath,
     hostAndPort,
     kubernetesVersion,
     labelKey,
@@ -20,6 +18,7 @@ import { adoptField, hostFields, lostField, nodeIpField, resetField, ssh } from 
 import { kubeadm, kubeadmOfHost } from "./kubeadm";
 import { newestMinor, oldestMinor } from "./kubernetesVersions";
 import { loadBalancer, loadBalancerOfSeveral, virtualIp } from "./loadBalancer";
+import { network } from "./network";
 import { snapshots } from "./snapshots";
 
 /**
@@ -107,29 +106,6 @@ const packages = z.discriminatedUnion("source", [
         sha256: sha256.optional().describe("Digest of the bundle's SHA256SUMS. Required with http://."),
     }),
 ]);
-
-const cni = z
-    .union(
-        [
-            z.literal("flannel"),
-            z.literal("none"),
-            z.strictObject({
-                manifest: filePath.describe("File (relative to the project) or https:// URL of a manifest."),
-            }),
-        ],
-        { error: 'is neither "flannel" nor "none" nor { manifest: FILE OR URL }' },
-    )
-    .meta({ examples: [{ manifest: "./calico.yaml" }] });
-
-const network = z.strictObject({
-    podSubnet: cidr.default("10.244.0.0/16").describe("IPv4 network of the pods."),
-    serviceSubnet: cidr
-        .meta({ examples: ["10.96.0.0/12"] })
-        .default("10.96.0.0/12")
-        .describe("IPv4 network of the Services."),
-    dnsDomain: domain.default("cluster.local").describe("Domain of Services."),
-    cni: cni.default("flannel").describe("`flannel`, `none`, or `{ manifest: file or URL }`."),
-});
 
 const drain = z.strictObject({
     timeoutSeconds: z
@@ -300,6 +276,20 @@ export const clusterConfig = z.strictObject({
         .meta({ examples: [[{ name: "w1", host: "192.0.2.21" }]] }),
     etcd: etcd.prefault({ topology: "stacked" }).describe("etcd, which stores the state of the cluster."),
     network: network.prefault({}).describe("Cluster networks."),
+    addons: z
+        .array(addon)
+        .default([])
+        .describe(
+            "Helm charts and manifests, installed in this order after the network. One that leaves the list is removed.",
+        )
+        .meta({ examples: [[{ name: "storage", manifest: "./storage.yaml" }]] }),
+    cloudProvider: z
+        .enum(["external"])
+        .optional()
+        .describe(
+            "`external`: nodes accept ordinary pods only after a cloud controller, such as one in `addons`, has initialized them.",
+        )
+        .meta({ examples: ["external"] }),
     drain: drain.prefault({}).describe("How nodes are drained."),
     upgrade: upgrade.prefault({}).describe("How nodes are upgraded to a new `kubernetesVersion`."),
     certificates: certificates.prefault({}).describe("Renewal of the masters' certificates."),

@@ -42,6 +42,13 @@ export const nodeName = form({
     example: "m1",
 });
 
+/** Name of a Helm release or a namespace. Source of the limit: helm/helm, pkg/chartutil/validate_name.go */
+export const helmName = form({
+    pattern: /^[a-z0-9]([-a-z0-9]{0,51}[a-z0-9])?$/,
+    words: () => "is not a name of at most 53 lower-case letters, digits and '-'",
+    example: "metrics-server",
+});
+
 /** IPv4 or IPv6 address, or DNS name. */
 export const hostAddress = form({
     pattern: /^[-0-9A-Za-z.:]+$/,

@@ -82,7 +82,8 @@ function contentMistakes(file: FileText, path: string, check?: ContentCheck): Mi
     return result instanceof FileError ? [{ path, words: result.message }] : [];
 }
 
-function manifestMistakes(path: string, place: string): Mistake[] {
+/** Finds a manifest that cannot be read. It downloads nothing. */
+export function manifestMistakes(path: string, place: string): Mistake[] {
     if (place.startsWith("https://")) {
         return [];
     }

@@ -4,6 +4,7 @@ import type { CompleteClusterConfig } from "../schema/cluster";
 import { splitHostAndPort } from "../schema/formats";
 import type { Mistake } from "./configError";
 import { placedHosts, placedLoadBalancers } from "./nodePaths";
+import { valueAt } from "./settingPath";
 
 /** Network of the cluster and its path in the configuration. */
 interface Network {
@@ -87,18 +88,20 @@ function serviceSize({ path, subnet }: Network): Mistake[] {
         : [];
 }
 
-const nothingForFlannel = {
+const nothingFor = (addon: string): Mistake => ({
     path: "cluster.kubeadm.clusterConfiguration.controllerManager.extraArgs",
-    words: 'allocate-node-cidrs "false" gives nodes no part of the pod network, but flannel (cluster.network.cni) needs one; remove the argument, or choose a different network plugin',
+    words: `allocate-node-cidrs "false" gives nodes no part of the pod network, but ${addon} (cluster.network.cni) needs one; remove the argument, or choose a different network plugin`,
     comparedWith: ["cluster.network.cni"],
-};
+});
 
 /** Checks that the pod network has room for all nodes: kube-controller-manager gives each node a part of it. */
 function podSize(config: CompleteClusterConfig, { path, subnet }: Network): Mistake[] {
     const { controllerManager } = config.kubeadm.clusterConfiguration;
     const argument = (name: string) => controllerManager?.extraArgs?.filter((one) => one.name === name).pop()?.value;
     if (argument("allocate-node-cidrs") === "false") {
-        return config.network.cni === "flannel" ? [nothingForFlannel] : [];
+        const { cni, cniValues } = config.network;
+        const ciliumMode = valueAt(cniValues, ["ipam", "mode"]) ?? "kubernetes";
+        return cni === "flannel" || (cni === "cilium" && ciliumMode === "kubernetes") ? [nothingFor(cni)] : [];
     }
     const ofNode = Number(argument("node-cidr-mask-size-ipv4") ?? 24);
     if (!Number.isInteger(ofNode) || ofNode < 1 || ofNode > 30) {

@@ -2,6 +2,7 @@ import type { z } from "zod";
 import { withProfile } from "../defaults/cisProfile";
 import { type ClusterConfig, type CompleteClusterConfig, clusterConfig } from "../schema/cluster";
 import { type JsonSchema, jsonSchemaOf } from "../schema/jsonSchema";
+import { addonMistakes } from "./addons";
 import { adoptionMistakes } from "./adoption";
 import { anonymousMistakes } from "./anonymousRequests";
 import { auditMistakes } from "./audit";
@@ -96,6 +97,7 @@ function comparisons(config: CompleteClusterConfig, count: number | undefined): 
         ...(outputs.length > 0 ? outputs : rejectedValues(config)),
         ...etcdMistakes(config),
         ...fileMistakes(config),
+        ...addonMistakes(config),
         ...patchMistakes(config),
         ...adoptionMistakes(config),
         ...revokedMistakes(config),

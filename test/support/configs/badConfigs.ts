@@ -142,7 +142,7 @@ export const badConfigs: Record<string, BadConfig[]> = {
             },
         }),
         withNetwork("a domain that is none", { dnsDomain: "Cluster_local" }),
-        withNetwork("a network plugin that is none", { cni: "calico" }),
+        withNetwork("a network plugin that is none", { cni: "weave" }),
         withNetwork("a network plugin's manifest misspelt", { cni: { manifst: "./calico.yaml" } }),
         withNetwork("a manifest over http", { cni: { manifest: "http://example.com/calico.yaml" } }),
         withNetwork("a manifest that is not there", { cni: { manifest: "./no-such-file.yaml" } }),

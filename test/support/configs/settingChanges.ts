@@ -67,7 +67,20 @@ export function settingChanges(folder: string): Map<string, SettingChange> {
     const login = { user: "ops", port: 2222, privateKeyFile: file("key", testCa.privateKey) };
     const knownHosts = (name: string, key: string) => ({ "ssh.knownHosts": file(name, `192.0.2.11 ${key}\n`) });
     const manifest = file("cni.yaml", "{ apiVersion: v1, kind: Namespace, metadata: { name: cni } }");
+    const chart = { name: "web", chart: "web", repository: "https://example.com/charts", version: "1.0.0" };
+    const ofChart = { name: "other", chart: "other", repository: "https://example.org", version: "2.0.0" };
+    const otherManifest = file("other.yaml", "{ apiVersion: v1, kind: Namespace, metadata: { name: other } }");
     return new Map([
+        ...changes(
+            { "network.cni": "cilium" },
+            below("network", {
+                cniValues: { MTU: 1400 },
+                cniSource: "oci://example.com/cilium",
+                replaceCni: "flannel",
+            }),
+        ),
+        ...changes({ addons: [chart] }, below("addons[]", { ...ofChart, namespace: "web", values: { replicas: 2 } })),
+        ...changes({ addons: [{ name: "web", manifest }] }, { "addons[].manifest": otherManifest }),
         ...changes({}, { ...below("ssh", login), "network.cni": { manifest } }),
         ...changes({ "masters[].hostKey": undefined, ...knownHosts("old", hostKey) }, knownHosts("new", otherKey)),
         ...changes(
@@ -155,6 +168,7 @@ function clusterChanges(): [string, SettingChange][] {
                 profile: "cis",
                 anonymousRequests: "health",
                 audit: "metadata",
+                cloudProvider: "external",
             },
         ),
         ...changes(withWorker, {

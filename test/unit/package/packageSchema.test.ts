@@ -16,7 +16,7 @@ describe("schema of the Pulumi package", () => {
         );
     });
 
-    it("leaves only to kubeadm and containerd what they define", () => {
+    it("leaves only to kubeadm, containerd and charts what they define", () => {
         const open = [
             schema.resources["kubeadm-ha:index:Cluster"].inputProperties,
             ...Object.values(schema.types).map(({ properties = {} }) => properties),
@@ -25,10 +25,12 @@ describe("schema of the Pulumi package", () => {
             .filter(([, property]) => JSON.stringify(property).includes("pulumi.json#/Any"))
             .map(([name]) => name);
         assert.deepEqual([...new Set(open)].sort(), [
+            "cniValues",
             "containerd",
             "kubeProxyConfiguration",
             "kubeletConfiguration",
             "valueFrom",
+            "values",
         ]);
     });
 });

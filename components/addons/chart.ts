@@ -1,0 +1,58 @@
+import { createHash } from "node:crypto";
+import { readdirSync, readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { Release } from "@pulumi/kubernetes/helm/v3/release";
+import * as pulumi from "@pulumi/pulumi";
+import { fullPath } from "../../config/files/readText";
+import { type AddonConfig, isLocalChart } from "../../config/schema/addons";
+import { hasSecretAt } from "../../config/validation/secrets";
+import { withSecretsMarked } from "../pulumi/keepSecret";
+import type { ManifestOptions } from "./manifest";
+
+export interface Chart extends Omit<AddonConfig, "manifest"> {
+    chart: string;
+    /** Path of the setting with the user's values. If it has a secret, all values are one. */
+    valuesFrom: string;
+}
+
+/**
+ * Installs a chart as a Helm release. Unlike the provider's `Chart`, that can be previewed while the API server is
+ * unreachable, runs the chart's hooks, and keeps values that the chart generates. Like a manifest, it waits for no pod.
+ */
+export function installChart(
+    resourceName: string,
+    { name, chart, repository, version, namespace = "kube-system", values = {}, valuesFrom }: Chart,
+    { after, deletedWith, ...options }: ManifestOptions,
+): Release {
+    const source = isLocalChart(chart)
+        ? // The provider does not see changes in a chart's files.
+          { chart: fullPath(chart), description: `chart ${digestOf(fullPath(chart))}` }
+        : withSecretsMarked({ chart, version, repositoryOpts: repository ? { repo: repository } : undefined });
+    return new Release(
+        resourceName,
+        {
+            ...source,
+            name,
+            namespace,
+            createNamespace: true,
+            values: hasSecretAt(valuesFrom) ? pulumi.secret(values) : values,
+            resetValues: true, // otherwise Helm keeps the previous values if the last one is removed
+            maxHistory: 10,
+            skipAwait: true,
+        },
+        // In another namespace, the chart would still have the same cluster-wide objects.
+        { ...options, deletedWith, dependsOn: [deletedWith, ...after], deleteBeforeReplace: true },
+    );
+}
+
+function digestOf(chart: string): string {
+    const files = statSync(chart).isDirectory() ? readdirSync(chart, { recursive: true, encoding: "utf8" }) : [""];
+    const hash = createHash("sha256");
+    // Hidden files, such as those of Git, differ between machines.
+    for (const file of files.filter((one) => !/(^|\/)\./.test(one)).sort()) {
+        if (statSync(join(chart, file), { throwIfNoEntry: false })?.isFile()) {
+            hash.update(`${file}\0`).update(readFileSync(join(chart, file)));
+        }
+    }
+    return hash.digest("hex").slice(0, 16);
+}

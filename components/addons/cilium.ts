@@ -1,0 +1,61 @@
+import * as pulumi from "@pulumi/pulumi";
+import type { ClusterPlan } from "../../config/clusterPlan";
+import { isTree, type Tree } from "../../config/files/tree";
+import { splitHostAndPort } from "../../config/schema/formats";
+import type { Chart } from "./chart";
+
+/** Source of both, and of the names of the values: cilium/charts, CNAME and cilium-1.20.0.tgz */
+const repository = "https://helm.cilium.io";
+const version = "1.20.0";
+
+/** Cilium's chart, with values that fit the cluster. Its agents take their addresses from the Nodes. */
+export function cilium(plan: ClusterPlan): Chart & { namespace: string; values: Tree } {
+    const { cniSource, cniValues = {} } = plan.network;
+    const source = cniSource
+        ? { chart: cniSource, version: /^oci:\/\/.*\/[^:@/]+$/.test(cniSource) ? version : undefined }
+        : { chart: "cilium", repository, version };
+    return {
+        ...source,
+        name: "cilium",
+        namespace: "kube-system",
+        values: overridden(valuesOf(plan, cniValues), cniValues),
+        valuesFrom: "cluster.network.cniValues",
+    };
+}
+
+function valuesOf({ network, endpoint, kubeadm, masters, workers }: ClusterPlan, given: Tree): Tree {
+    const { podSubnet, dnsDomain } = network;
+    const { host, port } = splitHostAndPort(endpoint);
+    const lacksKubeProxy =
+        kubeadm.clusterConfiguration.proxy?.disabled ||
+        kubeadm.initConfiguration.skipPhases?.some((phase) => ["addon", "addon/kube-proxy"].includes(phase));
+    return {
+        // The chart's default is a pool of its own, 10.0.0.0/8.
+        ipam: { mode: "kubernetes", operator: { clusterPoolIPv4PodCIDRList: [podSubnet] } },
+        ...(given.routingMode === "native" && { ipv4NativeRoutingCIDR: podSubnet }),
+        // Without kube-proxy, the Service of the API server works only after Cilium has started.
+        ...((lacksKubeProxy || [true, "true"].some((on) => on === given.kubeProxyReplacement)) && {
+            kubeProxyReplacement: true,
+            k8sServiceHost: host,
+            k8sServicePort: port,
+        }),
+        hubble: { peerService: { clusterDomain: dnsDomain } },
+        // Pods read their settings only when they start.
+        rollOutCiliumPods: true,
+        envoy: { rollOutPods: true },
+        // Two operators do not run on one node.
+        operator: { rollOutPods: true, replicas: Math.min(2, masters.length + workers.length) },
+    };
+}
+
+/** Merges as Helm does: only mappings. */
+function overridden(own: Tree, given: Tree): Tree {
+    const merged = Object.entries(given).map(([key, value]) => {
+        const below = own[key];
+        if (isTree(below) && pulumi.Output.isInstance(value)) {
+            return [key, value.apply((known) => (isTree(known) ? overridden(below, known) : known))];
+        }
+        return [key, isTree(below) && isTree(value) ? overridden(below, value) : value];
+    });
+    return { ...own, ...Object.fromEntries(merged) };
+}

@@ -1,0 +1,44 @@
+import { z } from "zod";
+import { filePath, helmName, oneWord, url } from "./formats";
+
+/** Values of a Helm chart. In a program, they may contain Outputs. */
+export const chartValues = z.record(z.string(), z.unknown());
+
+/** A Helm chart or a manifest. config/validation/addons.ts checks that its settings fit together. */
+export const addon = z
+    .strictObject({
+        name: helmName.describe("Name of the add-on's resources in Pulumi, and of its Helm release."),
+        chart: filePath
+            .meta({ examples: ["metrics-server"] })
+            .optional()
+            .describe(
+                "Helm chart: its name in `repository`, an oci:// or https:// URL, or a folder or archive that begins with `./`, `../`, `~/` or `/`.",
+            ),
+        repository: url(["https"], "https://kubernetes-sigs.github.io/metrics-server/")
+            .optional()
+            .describe("URL of the chart's repository."),
+        version: oneWord
+            .meta({ examples: ["3.13.1"] })
+            .optional()
+            .describe("Version of the chart. Required with `repository` and with oci://."),
+        namespace: helmName
+            .meta({ examples: ["flux-system"] })
+            .optional()
+            .describe("Namespace of the chart's release. It is created if it is missing. Default: `kube-system`."),
+        values: chartValues
+            .meta({ examples: [{ replicas: 2 }] })
+            .optional()
+            .describe("Values of the chart. They may contain secrets."),
+        manifest: filePath
+            .meta({ examples: ["./storage.yaml"] })
+            .optional()
+            .describe("File (relative to the project) or https:// URL of a manifest, instead of `chart`."),
+    })
+    .meta({ examples: [{ name: "storage", manifest: "./storage.yaml" }] });
+
+export type AddonConfig = z.output<typeof addon>;
+
+/** Checks whether a chart is a folder or an archive on this machine. */
+export function isLocalChart(chart: string): boolean {
+    return /^(\.{0,2}|~)\//.test(chart);
+}
