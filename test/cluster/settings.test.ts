@@ -187,15 +187,18 @@ describe("changing settings of an existing cluster @long", function () {
             assert.equal(await settingsOf(host), "max_recv_message_size = 16777217", host);
         }
         const noProgram = { runtimes: { runc: { options: { BinaryName: "/nowhere/runc" } } } };
-        for (const wrong of [
-            { grpc: { max_recv_message_size: "large" } },
+        for (const [wrong, words] of [
+            [{ grpc: { max_recv_message_size: "large" } }, "cannot read the settings under 'containerd'"],
             // containerd starts with this setting, but pods do not.
-            { ...size, plugins: { "io.containerd.cri.v1.runtime": { containerd: noProgram } } },
-        ]) {
+            [
+                { ...size, plugins: { "io.containerd.cri.v1.runtime": { containerd: noProgram } } },
+                "does not run with the configured settings",
+            ],
+        ] as const) {
             declareContainerd(wrong);
             const { status, output } = cluster.stack.up();
             assert.notEqual(status, 0);
-            assert.match(output, /m1: step maintain failed: containerd does not run with the configured settings/);
+            assert.match(output, new RegExp(`m1: step maintain failed: containerd ${words}`));
             await cluster.consistsOf(masters, workers);
             assert.equal(await settingsOf("m1"), "max_recv_message_size = 16777217");
             assert.equal(await settingsOf("m2"), "max_recv_message_size = 16777217");

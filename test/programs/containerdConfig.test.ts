@@ -166,6 +166,11 @@ describe("containerd configuration on a host", () => {
         assert.match(configure(), /dies: the configuration of containerd on this host disables the plugin/);
     });
 
+    it("blames the stack's settings, not the host's file, for a value that containerd cannot read", () => {
+        const said = configure({ grpc: { max_recv_message_size: "large" } });
+        assert.match(said, /dies: containerd cannot read the settings under 'containerd': .*MaxRecvMsgSize/);
+    });
+
     /**
      * Creates, checks and installs the configuration. Returns the messages.
      * @param isNode command: whether this host is a node

@@ -103,8 +103,7 @@ check_containerd_config() {
   install -d -m 0700 "$folder"
   sed "s#$own_containerd_config#&.new#" "$main" >"$folder/main.toml"
   if [ -e "$found_containerd_config.new" ]; then sed -i "s#$found_containerd_config#&.new#" "$folder/main.toml"; fi
-  effective_config "$folder/main.toml" "$folder/all.toml" || die "containerd cannot read its configuration: $(tail -n 1 "$STEP_LOG")" \
-    "fix $containerd_config on this host, then run 'pulumi up' again"
+  effective_config "$folder/main.toml" "$folder/all.toml" || refuse_unreadable_config
   refuse_disabled_cri "$folder/all.toml"
   refuse_moved_containers "$folder"
   refuse_overriding_imports "$folder"
@@ -115,6 +114,17 @@ check_containerd_config() {
 
 # effective_config FILE TO: writes the configuration to TO, with its imports and containerd's defaults.
 effective_config() { containerd --config "$1" config dump >"$2" 2>>"$STEP_LOG"; }
+
+refuse_unreadable_config() {
+  local reason
+  reason=$(tail -n 1 "$STEP_LOG")
+  effective_config "$own_containerd_config.new" /dev/null || refuse_own_settings
+  die "containerd cannot read its configuration: $reason" "fix $containerd_config on this host, then run 'pulumi up' again"
+}
+
+refuse_own_settings() {
+  die "containerd cannot read the settings under 'containerd': $(tail -n 1 "$STEP_LOG")" "correct them, then run 'pulumi up' again"
+}
 
 refuse_disabled_cri() {
   local disabled
@@ -141,8 +151,7 @@ refuse_overriding_imports() {
   local folder=$1 overridden key files=()
   sed '/^imports = /d' "$folder/all.toml" >"$folder/flat.toml"
   printf 'version = %s\nimports = ["%s", "%s"]\n' "$(config_version "$folder/flat.toml")" "$folder/flat.toml" "$own_containerd_config.new" >"$folder/again.toml"
-  effective_config "$folder/again.toml" "$folder/again-all.toml" || die "containerd cannot read the settings under 'containerd': $(tail -n 1 "$STEP_LOG")" \
-    "correct them, then run 'pulumi up' again"
+  effective_config "$folder/again.toml" "$folder/again-all.toml" || refuse_own_settings
   overridden=$(changed_settings "$folder/all.toml" "$folder/again-all.toml")
   [ -n "$overridden" ] || return 0
   while read -r key _; do
