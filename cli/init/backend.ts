@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import type { SshSecrets } from "../../config/sshSecrets";
 import { pulumiSync } from "../stack/pulumiSync";
 import { type Project, projectName } from "./project";
@@ -41,9 +42,10 @@ export class Backend {
         const same = all.filter(({ name }) => name.split("/").pop() === stack.split("/").pop());
         this.hasStack = same.length > 0;
         // All projects have the same name. With other hosts, `pulumi up` would remove that cluster.
-        if (same.some(({ resourceCount }) => resourceCount) && !project.hasCluster) {
+        const isInUse = same.some(({ resourceCount }) => resourceCount);
+        if (this.hasStack && !(isInUse ? project.hasCluster : existsSync(project.stackFile))) {
             throw new Error(
-                `The backend has a stack ${stack} with resources already, perhaps of a cluster in another folder. Name a new stack with --stack.`,
+                `The backend has a stack ${stack} already, perhaps of a cluster in another folder. Name a new stack with --stack.`,
             );
         }
     }

@@ -12,12 +12,18 @@ export interface Host {
     node?: { name: string; address: string };
 }
 
-/** The settings with these hosts. The result is not checked yet. */
-export function configurationOf(hosts: Host[], settings: Tree): ClusterConfig {
+/**
+ * The settings with these hosts. The result is not checked yet.
+ * @param otherNodes names that the cluster has already
+ */
+export function configurationOf(hosts: Host[], settings: Tree, otherNodes: string[] = []): ClusterConfig {
     const listed = (key: string): Tree[] => [settings[key] ?? []].flat() as Tree[];
     const others = ["masters", "workers", "loadBalancers"].flatMap(listed).map((entry) => String(entry?.name));
-    const names = namesOf(hosts, others);
-    const common = { ...shared(hosts, "user"), ...shared(hosts, "port") };
+    const names = namesOf(hosts, [...others, ...otherNodes]);
+    // A login in `ssh` would also be that of the servers in the settings.
+    const { loadBalancer, etcd, ssh } = settings as Record<string, Tree | undefined>;
+    const hasServers = others.length > 0 || loadBalancer?.host || etcd?.hosts || ssh?.bastion;
+    const common = hasServers ? {} : { ...shared(hosts, "user"), ...shared(hosts, "port") };
     const entries = (role: Host["role"]): Tree[] =>
         hosts.flatMap((host, index) => {
             const { host: address, ...login } = host.target;

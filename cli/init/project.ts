@@ -99,9 +99,8 @@ export function writeAll(files: Files, finish: () => void): void {
     try {
         for (const [file, text] of files) {
             const path = fullPath(file);
-            const present = existsSync(path) ? readFileSync(path) : undefined;
+            before.set(path, existsSync(path) ? readFileSync(path) : undefined);
             writeFileSync(path, text);
-            before.set(path, present);
         }
         finish();
     } catch (error) {
@@ -109,7 +108,7 @@ export function writeAll(files: Files, finish: () => void): void {
             if (present) {
                 writeFileSync(path, present);
             } else {
-                rmSync(path);
+                rmSync(path, { force: true });
             }
         }
         throw error;

@@ -33,6 +33,8 @@ export interface Request {
     hosts: Host[];
     /** All of `kubeadm-ha:cluster`, except these hosts. */
     settings: Tree;
+    /** Names of the Nodes of a running cluster. */
+    otherNodes?: string[];
 }
 
 export const endpointAdvice =

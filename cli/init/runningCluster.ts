@@ -118,6 +118,13 @@ export function adoptionOf(cluster: RunningCluster, request: Request, login: Omi
         if (host && host.role !== role) {
             red(`${host.target.host} is the ${role} ${name} of the cluster`, `name it with --${role}`);
         }
+        const way = host?.target.host;
+        if (way && way !== address && endpoint && withPort(String(endpoint)).startsWith(`${way}:`)) {
+            red(
+                `${way} is the endpoint, which can move to another master`,
+                `name ${name} by its own address, ${address}`,
+            );
+        }
         const obstacle = obstacleOf(node, cluster.version);
         if (obstacle && role === "worker" && !host) {
             findings.push({
@@ -140,7 +147,7 @@ export function adoptionOf(cluster: RunningCluster, request: Request, login: Omi
     if (named.has(request.hosts[0])) {
         red("no Node has an address of this host", "check that its kubelet runs");
     }
-    return { hosts: [...nodes, ...named], settings, findings };
+    return { hosts: [...nodes, ...named], settings, findings, otherNodes: cluster.nodes.map(({ name }) => name) };
 }
 
 function obstacleOf(

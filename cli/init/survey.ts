@@ -15,6 +15,8 @@ export class Survey {
     readonly trust: Trust;
     /** If the user has typed it. */
     sudoPassword?: string;
+    /** Whether the settings of a running cluster are still to be read. */
+    private isUnread = false;
 
     /** @param secrets those of the stack, if it exists */
     constructor(
@@ -30,10 +32,11 @@ export class Survey {
      * @returns a configuration without mistakes
      */
     async configuration(adopts: boolean): Promise<ClusterConfig> {
+        this.isUnread = adopts;
         const asked = { ...this.request, hosts: await this.introduced(this.request) };
-        const { hosts, settings } = adopts ? await this.adoption(asked) : asked;
-        const { logins } = await this.loginsOf({ hosts, settings });
-        const config = configurationOf(hosts, { runner: logins.runner(), ...settings });
+        const whole = adopts ? await this.adoption(asked) : asked;
+        const { logins } = await this.loginsOf(whole);
+        const config = configurationOf(whole.hosts, { runner: logins.runner(), ...whole.settings }, whole.otherNodes);
         for (const warning of planCluster(config).warnings) {
             this.user.say(`warning: ${warning}`);
         }
@@ -69,7 +72,7 @@ export class Survey {
         );
         if (this.sudoPassword === undefined) {
             throw new Error(
-                `On ${target.host}, sudo does not work without a password. Run this in a terminal, which asks for it, or set the secret sudoPassword of the stack first.`,
+                `On ${target.host}, sudo does not work without a password. Run this in a terminal, which asks for it, or set the secret sudoPassword of the stack first (docs/init.md).`,
             );
         }
     }
@@ -78,6 +81,7 @@ export class Survey {
         const first = await this.loginsOf(request);
         const [from] = request.hosts;
         const cluster = parseCluster((await first.logins.ask([first.names[0]], "cluster", true))[0]);
+        this.isUnread = false;
         const { host: _, ...login } = from.target;
         // An alias of ssh.configFile may have a user that the addresses of the other nodes do not have.
         const user = first.logins.plan.sshRoutes && { user: first.logins.userOf(first.names[0]) };
@@ -122,7 +126,13 @@ export class Survey {
     private async loginsOf(request: Request): Promise<{ logins: Logins; names: string[] }> {
         // A running cluster may have an endpoint, but is not read yet.
         const endpoint = hasEndpoint(request) ? {} : { endpoint: "unknown.invalid:6443" };
-        const config = configurationOf(request.hosts, { ...request.settings, ...endpoint });
+        // The default networks could contain its hosts. These are reserved.
+        const network = this.isUnread && { network: { podSubnet: "240.0.0.0/12", serviceSubnet: "241.0.0.0/16" } };
+        const config = configurationOf(
+            request.hosts,
+            { ...request.settings, ...endpoint, ...network },
+            request.otherNodes,
+        );
         const secrets = { ...this.secrets, ...(this.sudoPassword && { sudoPassword: this.sudoPassword }) };
         return { logins: await Logins.approved(config, this.trust, secrets), names: namesIn(config, request.hosts) };
     }

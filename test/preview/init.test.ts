@@ -217,7 +217,20 @@ describe("init", function () {
         assert.equal(pulumi(["stack", "import"], JSON.stringify(state)).status, 0);
         rmSync(join(folder, "Pulumi.yaml"));
         rmSync(join(folder, "Pulumi.prod.yaml"));
-        await assertRefused({}, /has a stack prod with resources already/);
+        await assertRefused({}, /has a stack prod already/);
+    });
+
+    it("refuses the stack of another folder, also before that has resources", async () => {
+        await run();
+        rmSync(join(folder, "Pulumi.prod.yaml"));
+        await assertRefused({ master: [at("w1")] }, /has a stack prod already/);
+    });
+
+    it("adopts a cluster whose endpoint lies in the default network of services", async () => {
+        const configuration = "networking: {serviceSubnet: 172.30.0.0/16, podSubnet: 172.31.0.0/16}";
+        keys.file("m1.cluster", discovered({ nodes: [nodeLine("cp1", "master", addresses.m1)], configuration }));
+        await run({ from: at("m1"), master: [], endpoint: "10.100.0.10" });
+        assert.equal(cluster().endpoint, "10.100.0.10:6443");
     });
 
     it("approves a bastion of ssh's configuration before the hosts behind it", async () => {

@@ -110,6 +110,17 @@ describe("the configuration that init writes", () => {
         );
     });
 
+    it("keeps the login of a flag away from the hosts and the bastion of the settings", () => {
+        const { hosts, settings } = request({ master: ["ops@a:2222"], endpoint: "api" });
+        for (const more of [{ workers: [{ name: "w9", host: "x" }] }, { ssh: { bastion: { host: "j" } } }]) {
+            const { ssh, masters } = configurationOf(hosts, { ...settings, ...more });
+            assert.deepEqual(
+                [ssh?.user, ssh?.port, masters[0].ssh],
+                [undefined, undefined, { user: "ops", port: 2222 }],
+            );
+        }
+    });
+
     it("reads back from the stack file, also with names that look like numbers", () => {
         const config = smallCluster({ workers: [{ name: "1e3", host: "2001:db8::1", labels: { a: "yes" } }] });
         for (const present of ["", "config: {}\n", "# mine\nencryptionsalt: salt\nconfig:\n"]) {

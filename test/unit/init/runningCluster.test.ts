@@ -16,7 +16,7 @@ describe("init --from", () => {
         const cluster = parseCluster(output.split("\n").map((line) => line.split("\t")));
         const result = adoptionOf(cluster, { hosts: asked, settings }, { user: "ops" });
         const findings = result.findings.map(({ level, words, advice }) => `${level}: ${words}; ${advice}`);
-        return { config: configurationOf(result.hosts, result.settings), findings };
+        return { config: configurationOf(result.hosts, result.settings, result.otherNodes), findings };
     }
 
     it("lists the nodes before new hosts, and takes the settings that must match", () => {
@@ -59,6 +59,21 @@ describe("init --from", () => {
                 "yellow: worker w2 has kubelet 1.36.3",
             ],
         );
+    });
+
+    it("gives no new host the name of a worker that is left out", () => {
+        const nodes = [m1, nodeLine("w1", "worker", "192.0.2.21", { ready: "Unknown" })];
+        const { config } = adoption(discovered({ nodes }), { endpoint: "api", worker: ["192.0.2.22"] });
+        assert.equal(config.workers?.[0].name, "w2");
+    });
+
+    it("refuses to reach a master by the virtual IP address, which can move", () => {
+        const { hosts, settings } = requestOf({ stack: "prod", cwd: ".", from: "192.0.2.100" });
+        const asked = [{ ...hosts[0], told: { name: "m1", addresses: ["192.0.2.100", "192.0.2.11"] } }];
+        const output = discovered({ nodes: [m1], configuration: "controlPlaneEndpoint: 192.0.2.100:6443" });
+        const cluster = parseCluster(output.split("\n").map((line) => line.split("\t")));
+        const [{ level, words, advice }] = adoptionOf(cluster, { hosts: asked, settings }, {}).findings;
+        assert.match(`${level}: ${words}; ${advice}`, /^red: 192.0.2.100 is the endpoint.*192.0.2.11/);
     });
 
     const master = (fault: object) => ({ nodes: [nodeLine("m1", "master", "192.0.2.11", fault)] });
