@@ -28,6 +28,9 @@ refuse_missing_tools() {
   command -v openssl >/dev/null || die "openssl is missing" "install it"
 }
 
+# Without this, etcdctl would start a container.
+refuse_stopped_etcd() { etcd_runs || die "etcd does not run on this host" "look at its container: crictl ps --all --name etcd"; }
+
 tell_nodes() {
   local label=node-role.kubernetes.io/control-plane
   local of='{range .items[*]}node{"\t"}{.metadata.name}{"\t"}ROLE{"\t"}{.status.conditions[?(@.type=="Ready")].status}{"\t"}'
@@ -50,7 +53,7 @@ read_cluster() {
   KUBERNETES_VERSION=${KUBERNETES_VERSION#v}
   printf 'address\t%s\nversion\t%s\n' "$(advertised_address)" "$KUBERNETES_VERSION"
   (refuse_other_version) || true
-  (refuse_unhealthy_etcd) || true
+  (refuse_stopped_etcd && refuse_unhealthy_etcd) || true
   refuse_old_configuration
   tell_nodes || unreadable
   config_map kubeadm-config ClusterConfiguration | sed 's/^/cluster\t/' || unreadable

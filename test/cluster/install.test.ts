@@ -53,13 +53,13 @@ describe("install, init, pulumi up @long", function () {
             "m1",
             "find /etc /root /usr/local /var/lib/kubeadm-ha /run/kubeadm-ha -newer /tmp/before; true",
         );
-        assert.equal(changed.stdout.trim(), "");
         const { masters, workers } = parse(filesOfProject()["Pulumi.install.yaml"]).config["kubeadm-ha:cluster"];
         assert.deepEqual(masters, [{ name: "m1", host: cluster.lab.host("m1").address, adopt: true }]);
         assert.deepEqual(workers, [{ name: "w1", host: cluster.lab.host("w1").address }]);
         up();
         await cluster.consistsOf(["m1"], ["w1"]);
         assert.match(typeOfFirstStep(), /^kubeadm-ha:/);
+        assert.equal(changed.stdout.trim(), "", "init has changed files of the master");
     });
 
     /** Leaves only an empty backend in the stack's folder, and installs the package there. */
