@@ -39,6 +39,7 @@ export const subjects: Record<string, string[]> = {
         "cli/recover/allLost.ts",
     ],
     snapshotsOfExternalEtcd: ["hosts/lib/etcd/restore.sh", "hosts/steps/follow-restore.sh", "cli/recover/restore.ts"],
+    addons: ["components/addons", "components/cluster/stateCheck.ts"],
     adopt: ["hosts/lib/adoption", "components/cluster/adoption.ts"],
     adoptContainerd: ["hosts/lib/packages/containerd-upgrade.sh", "hosts/lib/node/containerd.sh"],
     adoptOthers: ["hosts/lib/adoption"],

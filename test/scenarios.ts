@@ -19,6 +19,7 @@ export const scenarios: Record<string, string> = {
     upgradeInterrupted: "An upgrade stops at a master that does not start, goes back, and is interrupted",
     upgradeTakenBack: "Go back after one or two masters were upgraded",
     settings: "Change settings of the control plane, kubelet and containerd. Failing ones are rolled back",
+    addons: "Charts and manifests in `addons`, `cloudProvider`, and a refused and a confirmed removal of the network",
     drift: "Changes by hand are reported and undone",
     leadership: "etcd's leadership moves while clients write",
     recover: "Restore a snapshot, and recover from a lost quorum",
