@@ -4,6 +4,7 @@ import type { AskedHost } from "../../components/hostReport/askHosts";
 import { type Difference, type HostAnswer, type NodeAnswer, wordsOf } from "../../components/hostReport/hostAnswer";
 import { nodeDifferences } from "../../components/hostReport/nodeDifferences";
 import type { ClusterPlan } from "../../config/clusterPlan";
+import { type NetworkPart, type PodNetwork, podNetworkOf } from "../podNetwork";
 
 /** The state of a cluster and its hosts. `npm run status -- --json` prints it. */
 export interface ClusterStatus {
@@ -19,6 +20,8 @@ export interface ClusterStatus {
     casEnd?: string;
     /** Time of the newest snapshot of etcd: RFC 3339. */
     lastSnapshot?: string;
+    /** Undefined if no API server answers. "unread": one lists the Nodes, but not the workloads. */
+    podNetwork?: PodNetwork | "unread";
     hosts: HostStatus[];
     /** Nodes of the cluster that the configuration does not have. */
     unknownNodes: string[];
@@ -87,7 +90,7 @@ export interface LoadBalancerStatus {
 }
 
 /** Combines the answers of all hosts. */
-export function statusOf(stack: string, plan: ClusterPlan, asked: AskedHost[]): ClusterStatus {
+export function statusOf(stack: string, plan: ClusterPlan, asked: AskedHost[], now = Date.now()): ClusterStatus {
     const answers = asked.flatMap((host) => ("answer" in host ? [host.answer] : []));
     const nodes = answers.find((answer) => answer.nodes.length > 0)?.nodes ?? [];
     const throughEndpoint = answers.flatMap(({ facts }) => facts.endpoint ?? []);
@@ -96,6 +99,9 @@ export function statusOf(stack: string, plan: ClusterPlan, asked: AskedHost[]): 
         .flatMap(({ facts }) => facts.snapshot || [])
         .sort()
         .at(-1);
+    const withNetwork = answers.find(({ facts }) => facts["pod-network"] === "read");
+    const isUnread = answers.some(({ facts }) => facts["pod-network"] === "unread");
+    const podNetwork = withNetwork ? podNetworkOf(plan, withNetwork, now) : isUnread && "unread";
     return {
         stack,
         kubernetesVersion: plan.kubernetesVersion,
@@ -104,10 +110,16 @@ export function statusOf(stack: string, plan: ClusterPlan, asked: AskedHost[]): 
         ...(plan.virtualIp && { virtualIp: plan.virtualIp.address }),
         ...(casEnd && { casEnd: dateOf(casEnd) }),
         ...(lastSnapshot && { lastSnapshot }),
+        ...(podNetwork && { podNetwork }),
         hosts: asked.map((host) => hostStatusOf(host, nodes)),
         unknownMembers: membersOf(answers).filter((name) => !asked.some((host) => host.name === name)),
         unknownNodes: nodes.map(({ name }) => name).filter((name) => !asked.some((host) => host.name === name)),
     };
+}
+
+/** The add-on, kube-proxy and DNS; none if they are not known. */
+export function networkParts({ podNetwork }: ClusterStatus): NetworkPart[] {
+    return typeof podNetwork === "object" ? [podNetwork.addon, podNetwork.kubeProxy, podNetwork.dns] : [];
 }
 
 /** Names of all etcd members. One that has never started has no name. */

@@ -1,7 +1,8 @@
 import type { Finding } from "../findings";
 import { findingsInWords, worstOf } from "../findings";
+import type { NetworkPart } from "../podNetwork";
 import { table } from "../table";
-import type { ClusterStatus, EtcdStatus, HostStatus } from "./clusterStatus";
+import { type ClusterStatus, type EtcdStatus, type HostStatus, networkParts } from "./clusterStatus";
 
 export const titles = ["host", "", "role", "state", "version", "etcd", "certificates"];
 
@@ -17,6 +18,7 @@ export function inWords(status: ClusterStatus, problems: Map<string, Finding[]>)
     }
     return [
         headingOf(status),
+        ...networkLine(status),
         "",
         table(titles, rows),
         ...(problems.size > 0 ? ["", ...findingsInWords(problems)] : []),
@@ -32,6 +34,16 @@ export function headingOf(status: ClusterStatus): string {
     const cas = casEnd ? `, CAs until ${dateOf(casEnd)}` : "";
     const snapshot = lastSnapshot ? `, last snapshot ${lastSnapshot.slice(0, 16).replace("T", " ")} UTC` : "";
     return `Stack ${stack}: Kubernetes ${kubernetesVersion}, endpoint ${endpoint}${answer}${cas}${snapshot}`;
+}
+
+/** Describes the pod network in one line, if it is known. */
+export function networkLine(status: ClusterStatus): string[] {
+    const parts = networkParts(status).map((part) => `${part.name} ${partInWords(part)}`);
+    return parts.length > 0 ? [`Pod network: ${parts.join(", ")}`] : [];
+}
+
+export function partInWords({ state, ready, desired }: NetworkPart): string {
+    return state === "installed" ? `${ready} of ${desired} ready` : state;
 }
 
 /** Cells of a table for a host. */

@@ -1,6 +1,12 @@
 import { differenceInWords } from "../../components/hostReport/hostAnswer";
 import type { Finding } from "../findings";
-import type { ClusterStatus, EtcdStatus, HostStatus, LoadBalancerStatus } from "./clusterStatus";
+import {
+    type ClusterStatus,
+    type EtcdStatus,
+    type HostStatus,
+    type LoadBalancerStatus,
+    networkParts,
+} from "./clusterStatus";
 
 /** Days before the expiry of a certificate. Pulumi renews the masters' certificates earlier, if `pulumi up` runs. */
 const notice = { certificates: 30, cas: 180 };
@@ -31,6 +37,15 @@ function clusterProblems(status: ClusterStatus, now: number): Finding[] {
                   ),
               ]
             : []),
+        ...(status.podNetwork === "unread"
+            ? [
+                  yellow(
+                      "no API server has listed the workloads of the pod network",
+                      "run this again; then see 'kubectl get daemonsets --all-namespaces'",
+                  ),
+              ]
+            : []),
+        ...networkProblems(status, undefined),
         ...expiry("a CA certificate", casEnd, notice.cas, now, "replace the CAs: docs/operations/ca-rotation.md"),
         ...unknownMembers.map((name) =>
             red(
@@ -66,6 +81,7 @@ function hostProblems(host: HostStatus, status: ClusterStatus, now: number): Fin
         ...faults.map(({ words, advice }) => red(words, advice)),
         ...unitProblems(host),
         ...nodeProblems(host, status),
+        ...(host.node ? networkProblems(status, host.name) : []),
         ...apiServerProblems(host, status),
         ...(etcd ? etcdProblems(etcd) : []),
         ...(loadBalancer ? balancerProblems(loadBalancer) : []),
@@ -80,6 +96,13 @@ function hostProblems(host: HostStatus, status: ClusterStatus, now: number): Fin
             ? [yellow(["needs a reboot", reboot.join(", ")].filter(Boolean).join(" for "), "drain and reboot it")]
             : []),
     ];
+}
+
+/** @param name of a Node; undefined for the whole cluster */
+function networkProblems(status: ClusterStatus, name: string | undefined): Finding[] {
+    return networkParts(status)
+        .flatMap(({ problems }) => problems.filter(({ node }) => node === name))
+        .map(({ node: _, ...finding }) => finding);
 }
 
 function unitProblems({ stoppedUnits, disabledUnits }: HostStatus): Finding[] {

@@ -1,7 +1,7 @@
 import type { Finding } from "../findings";
 import { worstOf } from "../findings";
-import type { ClusterStatus, HostStatus } from "./clusterStatus";
-import { stateOf } from "./inWords";
+import { type ClusterStatus, type HostStatus, networkParts } from "./clusterStatus";
+import { partInWords, stateOf } from "./inWords";
 
 /** Pixels. */
 const width = 960;
@@ -18,8 +18,8 @@ interface Box {
 }
 
 /**
- * Draws the cluster: endpoint, load balancers, masters, external etcd, workers, from top to bottom. Colors follow the
- * theme of the viewer. The title of each host (a tooltip) has its problems.
+ * Draws the cluster: endpoint, load balancers, masters, external etcd, workers, pod network, from top to bottom. Colors
+ * follow the theme of the viewer. The title of each host (a tooltip) has its problems.
  * @returns an SVG document
  */
 export function drawTopology(status: ClusterStatus, problems: Map<string, Finding[]>): string {
@@ -33,8 +33,10 @@ export function drawTopology(status: ClusterStatus, problems: Map<string, Findin
         return places;
     };
     const [top] = rowOf(1, 0);
-    const level = worstOf(problems.get(""));
-    parts.push(drawBox(top, level, "endpoint", [status.endpoint], titleOf(status.endpoint, problems.get(""))));
+    const network = networkParts(status);
+    const ofNetwork = new Set(network.flatMap((part) => part.problems.map(({ words }) => words)));
+    const others = problems.get("")?.filter(({ words }) => !ofNetwork.has(words));
+    parts.push(drawBox(top, worstOf(others), "endpoint", [status.endpoint], titleOf(status.endpoint, others)));
     const balancers = place(of("load-balancer"));
     const masters = place(of("master"));
     const holder = of("load-balancer").findIndex(({ loadBalancer }) => loadBalancer?.hasVirtualIp);
@@ -53,6 +55,11 @@ export function drawTopology(status: ClusterStatus, problems: Map<string, Findin
         parts.push(tiles.drawn);
         y += tiles.height + rowGap;
     }
+    for (const [index, at] of rowOf(network.length, y).entries()) {
+        const { name, problems: found } = network[index];
+        parts.push(drawBox(at, worstOf(found), name, [partInWords(network[index])], titleOf(name, found)));
+    }
+    y += network.length > 0 ? box.height + rowGap : 0;
     const height = y - rowGap + 2;
     return [
         `<svg xmlns="http://www.w3.org/2000/svg" viewBox="-1 -1 ${width + 2} ${height}" role="img" aria-label="Topology of the cluster">`,

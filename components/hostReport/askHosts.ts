@@ -21,10 +21,15 @@ export type AskedHost = Asked<HostAnswer>;
 /** A host that is up answers much sooner, also through a bastion. PAM's session and sudo can be as slow as a login. */
 export const timeouts = { connect: 5, login: loginSeconds, command: loginSeconds + 15 };
 
+/** hosts/status/cluster.sh, and the files that it reads. */
+export const clusterScripts: string[] = ["cluster.sh", "nodes.template", "pods.template", "workloads.template"].map(
+    (name) => `status/${name}`,
+);
+
 /** Asks for the state of a host. */
 export const state: Question<HostAnswer> = {
     script: "status/status.sh",
-    scripts: [...allScripts().filter((path) => path.startsWith("lib/")), "status/nodes.template", "status/status.sh"],
+    scripts: [...allScripts().filter((path) => path.startsWith("lib/")), ...clusterScripts, "status/status.sh"],
     parse: parseAnswer,
 };
 

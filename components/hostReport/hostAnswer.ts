@@ -8,6 +8,33 @@ export interface HostAnswer {
     differences: Difference[];
     /** Nodes of the cluster. Only a master whose API server answers lists them. */
     nodes: NodeAnswer[];
+    /** From such a master, too: all DaemonSets, and the Deployments in kube-system and beside the network add-on. */
+    workloads: WorkloadAnswer[];
+    /** Pods of the add-on, kube-proxy and DNS. Only of workloads that lack a ready pod somewhere. */
+    pods: PodAnswer[];
+}
+
+export interface WorkloadAnswer {
+    part: "addon" | "proxy" | "dns" | "other";
+    kind: string;
+    namespace: string;
+    name: string;
+    /** Numbers of pods. */
+    desired: number;
+    ready: number;
+}
+
+export interface PodAnswer {
+    /** "NAMESPACE/NAME" */
+    workload: string;
+    name: string;
+    /** Empty if it is not scheduled. */
+    node: string;
+    state: "ready" | "unready" | "ending";
+    /** RFC 3339 */
+    created: string;
+    /** Why a container waits: "ImagePullBackOff". May be empty. */
+    reason: string;
 }
 
 export interface Difference {
@@ -30,7 +57,7 @@ export interface NodeAnswer {
 }
 
 export function parseAnswer(stdout: string): HostAnswer {
-    const answer: HostAnswer = { facts: {}, faults: [], differences: [], nodes: [] };
+    const answer: HostAnswer = { facts: {}, faults: [], differences: [], nodes: [], workloads: [], pods: [] };
     for (const line of stdout.split("\n")) {
         const [kind, name, value = "", ...rest] = line.split("\t");
         if (kind === "fact") {
@@ -46,6 +73,27 @@ export function parseAnswer(stdout: string): HostAnswer {
                 labels: wordsOf(labels),
                 taints: wordsOf(taints),
                 conditions,
+            });
+        } else if (kind === "workload") {
+            const [namespace, own, desired, ready] = rest;
+            const part = name as WorkloadAnswer["part"];
+            answer.workloads.push({
+                part,
+                kind: value,
+                namespace,
+                name: own,
+                desired: Number(desired),
+                ready: Number(ready),
+            });
+        } else if (kind === "pod") {
+            const [node, state, created, reason = ""] = rest;
+            answer.pods.push({
+                workload: name,
+                name: value,
+                node,
+                state: state as PodAnswer["state"],
+                created,
+                reason,
             });
         } else if (kind === "changed" || kind === "missing" || kind === "new") {
             answer.differences.push({ kind, setting: name });

@@ -5,7 +5,7 @@
 # Prints lines with fields separated by tabs:
 #   fact KEY VALUE
 #   fault WORDS ADVICE                               what could not be read on this host
-#   node NAME KUBELET-VERSION CORDONED LABELS TAINTS CONDITION…    a Node of the cluster, from this master's API server
+#   node …, workload …, pod …                        from this master's API server: see cluster.sh
 #   changed|missing|new SETTING                      differs from what the steps have set up
 set -uo pipefail
 here=$(dirname "$(readlink -f "$0")")
@@ -22,6 +22,7 @@ export ETCD=${ETCD:-external}
 . "$STEP_LIB/load-balancer/nginx.sh"
 . "$STEP_LIB/load-balancer/virtual-ip.sh"
 . "$STEP_LIB/node/identity.sh"
+. "$here/cluster.sh"
 
 exec 3>&1
 
@@ -111,14 +112,17 @@ tell_certificates() {
 }
 
 tell_cluster() {
-  local api_server
+  local api_server nodes
   api_server=$(status_of 127.0.0.1:6443)
   fact api-server "$api_server"
   fact endpoint "$(status_of "$ENDPOINT")"
   # The whole answer of this host may take 15 s.
-  timeout "$([ "$api_server" = 200 ] && echo 8 || echo 4)" kubectl --kubeconfig /etc/kubernetes/admin.conf --server https://127.0.0.1:6443 --tls-server-name kubernetes \
-    get nodes --output "go-template-file=$here/nodes.template" 2>>"$STEP_LOG" \
-    || [ "$api_server" != 200 ] || (die "its API server is ready, but does not list the Nodes" "see 'crictl logs' of kube-apiserver on this host")
+  if nodes=$(list_nodes "$([ "$api_server" = 200 ] && echo 8 || echo 4)" 2>>"$STEP_LOG"); then
+    echo "$nodes"
+    if [ -z "${ALONE:-}" ]; then tell_pod_network "$(wc -l <<<"$nodes")" 2>>"$STEP_LOG"; fi
+  elif [ "$api_server" = 200 ]; then
+    (die "its API server is ready, but does not list the Nodes" "see 'crictl logs' of kube-apiserver on this host")
+  fi
 }
 
 # As kubelet, which can read its own Node.

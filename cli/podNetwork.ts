@@ -1,0 +1,225 @@
+import type { HostAnswer, PodAnswer, WorkloadAnswer } from "../components/hostReport/hostAnswer";
+import type { ClusterPlan } from "../config/clusterPlan";
+import {
+    addonOfAgent,
+    type NetworkAddonName,
+    namedAddon,
+    networkAddonNames,
+    networkAddons,
+} from "../config/networkAddons";
+import type { Finding, Level } from "./findings";
+
+/** The workloads that pods need to reach each other, Services and names. */
+export interface PodNetwork {
+    addon: NetworkPart;
+    kubeProxy: NetworkPart;
+    dns: NetworkPart;
+}
+
+export interface NetworkPart {
+    /** "flannel", "kube-proxy", "CoreDNS". An add-on without a record has the names of its DaemonSets. */
+    name: string;
+    /** "not used": the cluster lacks it on purpose. "not found": an add-on need not be a DaemonSet. */
+    state: "installed" | "missing" | "not used" | "not found";
+    /** Numbers of pods. */
+    ready: number;
+    desired: number;
+    problems: NetworkProblem[];
+}
+
+export interface NetworkProblem extends Finding {
+    /** Undefined if it is a problem of the whole cluster. */
+    node?: string;
+}
+
+/** Milliseconds in which a new pod may still pull its image and start. */
+const startTime = 120_000;
+
+/** Judges what a master has listed (hosts/status/cluster.sh). */
+export function podNetworkOf(plan: ClusterPlan, answer: HostAnswer, now: number): PodNetwork {
+    const found = answer.workloads.filter(({ kind }) => kind === "DaemonSet").map(({ name }) => addonOfAgent(name));
+    const known = namedAddon(plan.network.cni) ?? found.find(Boolean);
+    return {
+        addon: addonOf(known, answer, now),
+        kubeProxy: kubeProxyOf(plan, known, answer, now),
+        dns: dnsOf(plan, answer, now),
+    };
+}
+
+function addonOf(known: NetworkAddonName | undefined, answer: HostAnswer, now: number): NetworkPart {
+    const agents = answer.workloads.filter(
+        ({ part, name }) => part === "addon" && (!known || addonOfAgent(name) === known),
+    );
+    if (agents.length === 0) {
+        return known
+            ? absent(known, "missing", [red(`the network add-on ${known} is missing`, "run 'pulumi up --refresh'")])
+            : absent("add-on", "not found", leftBehind(answer.facts["cni-file"]));
+    }
+    const part = onEveryNode(known ?? agents.map(({ name }) => name).join(" and "), agents, answer, now);
+    const controllers = known ? networkAddons[known].controllers.map(({ name }) => name) : [];
+    const stopped = answer.workloads
+        .filter((one) => controllers.includes(one.name) || (one.part === "addon" && !agents.includes(one)))
+        .filter(({ ready, desired }) => ready === 0 && desired > 0)
+        .map((one) => yellow(`${one.name}, a part of the pod network, has no ready pod`, describe(one)));
+    return { ...part, problems: [...part.problems, ...stopped] };
+}
+
+/** Nodes stay Ready after their add-on was deleted, because its file stays. */
+function leftBehind(cniFile: string): Finding[] {
+    return networkAddonNames
+        .filter((name) => networkAddons[name].cniFile === cniFile)
+        .map((name) =>
+            yellow(
+                `pods get their network from ${name} (/etc/cni/net.d/${cniFile}), but the cluster has no DaemonSet of it`,
+                "install it again, or install another add-on and remove that file from all nodes",
+            ),
+        );
+}
+
+function kubeProxyOf(
+    plan: ClusterPlan,
+    addon: NetworkAddonName | undefined,
+    answer: HostAnswer,
+    now: number,
+): NetworkPart {
+    const name = "kube-proxy";
+    const own = answer.workloads.filter(({ part }) => part === "proxy");
+    if (own.some(({ desired }) => desired > 0)) {
+        return onEveryNode(name, own, answer, now);
+    }
+    const { "cilium-replaces-proxy": replaced, "proxy-settings": settings } = answer.facts;
+    if (isLeftOut(plan, "proxy", name) || ["true", "strict"].includes(replaced)) {
+        return absent(name, "not used", []);
+    }
+    const words = `kube-proxy ${own.length > 0 ? "runs on no node" : "is missing"}`;
+    const advice = own.length > 0 ? describe(own[0]) : reinstall(name);
+    if (addon === "flannel" || (addon === "cilium" && replaced === "false")) {
+        return absent(name, "missing", [red(`${words}, so new and changed Services do not work`, advice)]);
+    }
+    // Other add-ons may do its work. People then delete its ConfigMap, too, or give its DaemonSet a selector that no node has.
+    return own.length === 0 && settings
+        ? absent(name, "missing", [
+              yellow(words, `if the add-on replaces it, delete its ConfigMap, too; else ${advice}`),
+          ])
+        : absent(name, "not used", []);
+}
+
+function dnsOf(plan: ClusterPlan, answer: HostAnswer, now: number): NetworkPart {
+    const own = answer.workloads.filter(({ part }) => part === "dns");
+    const name = own.length === 0 || own.some((one) => one.name === "coredns") ? "CoreDNS" : own[0].name;
+    const counts = countsOf(own);
+    if (counts.desired === 0) {
+        const hasService = answer.facts["dns-service"] !== undefined;
+        if (isLeftOut(plan, "dns", "coredns") || answer.facts["dns-endpoint"] || (plan.adopted && !hasService)) {
+            return absent(name, "not used", []);
+        }
+        const words = `${name} ${own.length > 0 ? "is scaled to zero" : "is missing"}`;
+        const advice =
+            own.length > 0
+                ? `run 'kubectl --namespace kube-system scale deployment ${own[0].name} --replicas 2'`
+                : reinstall("coredns");
+        return absent(name, "missing", [
+            hasService
+                ? red(`${words}, so pods resolve no names`, advice)
+                : yellow(
+                      words,
+                      `if another DNS server replaces it, set kubeadm.clusterConfiguration.dns.disabled; else ${advice}`,
+                  ),
+        ]);
+    }
+    const pods = podsOf(own, answer);
+    // One pod is enough. Another may wait for a second node.
+    const failing = pods.filter((pod) => pod.node && pod.state === "unready" && levelOf(pod, now) === "red");
+    const problems =
+        counts.ready === 0
+            ? [noReadyPod(name, own[0], pods, now)]
+            : failing.map((pod): NetworkProblem => ({ ...podProblem(name, pod, now), level: "yellow" }));
+    return { name, state: "installed", ...counts, problems };
+}
+
+/** Judges DaemonSets of which each node needs a pod. */
+function onEveryNode(name: string, workloads: WorkloadAnswer[], answer: HostAnswer, now: number): NetworkPart {
+    const counts = countsOf(workloads);
+    const pods = podsOf(workloads, answer);
+    if (counts.ready === 0) {
+        return { name, state: "installed", ...counts, problems: [noReadyPod(name, workloads[0], pods, now)] };
+    }
+    const unready = new Set(
+        answer.nodes.filter(({ conditions }) => !conditions.includes("Ready")).map((node) => node.name),
+    );
+    // If kubelet is silent, Kubernetes marks all its pods as not ready, although they may run.
+    const failing = pods.filter((pod) => pod.node && pod.state !== "ready" && (pod.reason || !unready.has(pod.node)));
+    const covered = new Set(pods.map(({ node }) => node));
+    const isEverywhere = workloads.some(({ ready }) => ready >= answer.nodes.length);
+    const lacking = isEverywhere ? [] : answer.nodes.filter((node) => !covered.has(node.name));
+    const advice = `compare the Node's labels and taints with the DaemonSet: ${describe(workloads[0])}`;
+    return {
+        name,
+        state: "installed",
+        ...counts,
+        problems: [
+            ...failing.map((pod) => podProblem(name, pod, now)),
+            ...lacking.map((node) => ({ node: node.name, ...red(`has no pod of ${name}`, advice) })),
+        ],
+    };
+}
+
+function noReadyPod(name: string, workload: WorkloadAnswer, pods: PodAnswer[], now: number): Finding {
+    const reasons = [...new Set(pods.map((pod) => (pod.node ? pod.reason : "not scheduled")))].filter(Boolean);
+    return pods.length > 0 && pods.every((pod) => levelOf(pod, now) === "yellow")
+        ? yellow(`${name} is starting`, "run this again in a minute")
+        : red(`${name} has no ready pod${reasons.length > 0 ? `: ${reasons.join(", ")}` : ""}`, describe(workload));
+}
+
+function podProblem(name: string, pod: PodAnswer, now: number): NetworkProblem {
+    const advice = `see 'kubectl --namespace ${pod.workload.split("/")[0]} describe pod ${pod.name}', and its log`;
+    const finding =
+        levelOf(pod, now) === "red"
+            ? red(`its pod of ${name} is not ready${pod.reason && `: ${pod.reason}`}`, advice)
+            : yellow(
+                  `its pod of ${name} is ${pod.state === "ending" ? "ending" : "starting"}`,
+                  "run this again in a minute",
+              );
+    return { node: pod.node, ...finding };
+}
+
+/** @param pod one that is not ready */
+function levelOf({ state, reason, created }: PodAnswer, now: number): Level {
+    const isNew =
+        ["", "ContainerCreating", "PodInitializing"].includes(reason) && now - Date.parse(created) < startTime;
+    return state === "ending" || isNew ? "yellow" : "red";
+}
+
+/** Whether the settings tell kubeadm not to install one of its add-ons. */
+function isLeftOut({ kubeadm }: ClusterPlan, setting: "dns" | "proxy", phase: string): boolean {
+    const skipped = kubeadm.initConfiguration.skipPhases ?? [];
+    return (
+        kubeadm.clusterConfiguration[setting]?.disabled === true ||
+        skipped.includes("addon") ||
+        skipped.includes(`addon/${phase}`)
+    );
+}
+
+function podsOf(workloads: WorkloadAnswer[], { pods }: HostAnswer): PodAnswer[] {
+    return pods.filter(({ workload }) => workloads.some(({ namespace, name }) => workload === `${namespace}/${name}`));
+}
+
+function countsOf(workloads: WorkloadAnswer[]): Pick<NetworkPart, "ready" | "desired"> {
+    const sum = (key: "ready" | "desired"): number => workloads.reduce((all, one) => all + one[key], 0);
+    return { ready: sum("ready"), desired: sum("desired") };
+}
+
+function absent(name: string, state: NetworkPart["state"], problems: NetworkProblem[]): NetworkPart {
+    return { name, state, ready: 0, desired: 0, problems };
+}
+
+function describe({ kind, namespace, name }: WorkloadAnswer): string {
+    return `see 'kubectl --namespace ${namespace} describe ${kind.toLowerCase()} ${name}', and its pods`;
+}
+
+function reinstall(phase: string): string {
+    return `run 'kubeadm init phase addon ${phase} --config /etc/kubeadm-ha/kubeadm.yaml' on a master`;
+}
+
+const red = (words: string, advice: string): Finding => ({ level: "red", words, advice });
+const yellow = (words: string, advice: string): Finding => ({ level: "yellow", words, advice });

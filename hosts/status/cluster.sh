@@ -1,0 +1,64 @@
+# shellcheck shell=bash
+# What a master's own API server says about the Nodes and the pod network, for `npm run status` and `npm run verify`.
+# Prints lines with fields separated by tabs:
+#   node NAME KUBELET-VERSION CORDONED LABELS TAINTS CONDITION…
+#   workload PART KIND NAMESPACE NAME DESIRED READY SELECTOR
+#                     PART is addon, proxy, dns or other. Any DaemonSet on the hosts' network that mounts /etc/cni/net.d is
+#                     a part of the add-on, whoever has installed it
+#   pod NAMESPACE/WORKLOAD NAME NODE ready|unready|ending CREATED REASON
+#   fact KEY VALUE    dns-service, dns-endpoint, proxy-settings, cilium-replaces-proxy, cni-file, and pod-network: read or unread
+
+templates=$(dirname "${BASH_SOURCE[0]}")
+
+# ask_own_api_server SECONDS ARGUMENT…: runs kubectl.
+ask_own_api_server() {
+  timeout "$1" kubectl --kubeconfig /etc/kubernetes/admin.conf --server https://127.0.0.1:6443 --tls-server-name kubernetes "${@:2}"
+}
+
+# list_nodes SECONDS
+list_nodes() { ask_own_api_server "$1" get nodes --output "go-template-file=$templates/nodes.template"; }
+
+# tell_pod_network NUMBER-OF-NODES
+tell_pod_network() {
+  local lines
+  if lines=$(pod_network "$1"); then
+    printf '%s\nfact\tpod-network\tread\n' "$lines"
+  else
+    printf 'fact\tpod-network\tunread\n'
+  fi
+}
+
+pod_network() {
+  local daemon_sets workloads namespace
+  daemon_sets=$(list_workloads daemonsets --all-namespaces) || return
+  workloads=$daemon_sets$'\n'$(list_workloads deployments,services,endpointslices --namespace kube-system) || return
+  echo "$workloads"
+  while read -r namespace; do
+    list_workloads deployments --namespace "$namespace" || return
+  done < <(awk -F '\t' '$2 == "addon" && $4 != "kube-system" && !seen[$4]++ { print $4 }' <<<"$daemon_sets")
+  list_pods "$1" <<<"$workloads" || return
+  awk -F '\t' '$2 == "proxy" && $6 > 0 { exit 1 }' <<<"$daemon_sets" && { tell_proxy_settings || return; }
+  printf 'fact\tcni-file\t%s\n' "$(find /etc/cni/net.d -maxdepth 1 -regex '.*\.\(conf\|conflist\|json\)' -printf '%f\n' | sort | head -n 1)"
+}
+
+list_workloads() { ask_own_api_server 8 get "$@" --output "go-template-file=$templates/workloads.template"; }
+
+# list_pods NUMBER-OF-NODES: lists the pods of those workloads on stdin that lack one. So a healthy cluster lists none.
+list_pods() {
+  local part kind namespace name desired ready selector
+  while IFS=$'\t' read -r _ part kind namespace name desired ready selector; do
+    [[ $part =~ ^(addon|proxy|dns)$ && $desired != 0 && -n $selector ]] || continue
+    [[ $ready != "$desired" || ($part != dns && $ready != "$1") ]] || continue
+    ask_own_api_server 8 get pods --namespace "$namespace" --selector "${selector%,}" --field-selector status.phase!=Failed,status.phase!=Succeeded \
+      --output "go-template-file=$templates/pods.template" | sed "s#^#pod\t$namespace/$name\t#" || return
+  done
+}
+
+# Tells whether a cluster lacks kube-proxy on purpose. Source: https://docs.cilium.io/en/stable/network/kubernetes/kubeproxy-free/
+tell_proxy_settings() {
+  ask_own_api_server 8 get configmaps --namespace kube-system kube-proxy cilium-config --ignore-not-found --output 'go-template=
+    {{- range .items}}fact{{"\t"}}
+      {{- if eq .metadata.name "kube-proxy"}}proxy-settings{{"\t"}}present
+      {{- else}}cilium-replaces-proxy{{"\t"}}{{index .data "kube-proxy-replacement"}}{{end}}{{"\n"}}
+    {{- end}}'
+}
