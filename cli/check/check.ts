@@ -8,6 +8,7 @@ const scripts = [
     ...allScripts().filter((path) => path.startsWith("lib/")),
     "check/check.sh",
     "check/network.sh",
+    "check/pods.sh",
     "check/listen.pl",
 ];
 

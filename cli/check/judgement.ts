@@ -1,4 +1,6 @@
+import type { ClusterPlan } from "../../config/clusterPlan";
 import type { Finding } from "../findings";
+import { podNeedsOf } from "./podNeeds";
 import type { HostReport } from "./report";
 
 /** Seconds. etcd warns from one second on, and a host's time reaches this machine with a short delay. */
@@ -7,7 +9,7 @@ const clock = { yellow: 3, red: 300 };
 const roundTrip = 50;
 
 /** Returns the findings by host name: each host's own ones, and those that need a comparison between hosts. */
-export function judge(reports: HostReport[]): Map<string, Finding[]> {
+export function judge(reports: HostReport[], plan: ClusterPlan): Map<string, Finding[]> {
     const byName = new Map(reports.map((report) => [report.name, report]));
     return new Map(
         reports.map((report) => [
@@ -19,6 +21,7 @@ export function judge(reports: HostReport[]): Map<string, Finding[]> {
                 ...clusterOf(report, reports),
                 ...balancingOf(report, reports),
                 ...networkOf(report, byName),
+                ...podNeedsOf(report, plan),
             ],
         ]),
     );
@@ -86,7 +89,7 @@ function balancingOf({ facts }: HostReport, reports: HostReport[]): Finding[] {
 
 function networkOf(report: HostReport, byName: Map<string, HostReport>): Finding[] {
     const firewallOf = (host: string) => byName.get(host)?.facts.firewall;
-    // If flannel runs already, its port does not answer.
+    // If the network add-on runs already, the port of its tunnel does not answer.
     const unreached = report.unreached.filter(
         ({ port, host }) => byName.get(host)?.ahead !== undefined && !byName.get(host)?.taken.includes(port),
     );

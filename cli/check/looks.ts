@@ -1,6 +1,7 @@
 import { type Role, shellSettings } from "../../components/hostFiles/hostSettings";
 import { type Place, placesOf } from "../../components/hostFiles/places";
 import type { ClusterPlan } from "../../config/clusterPlan";
+import { namedAddon, networkAddons } from "../../config/networkAddons";
 import { apiServerPort, splitHostAndPort } from "../../config/schema/formats";
 
 /** The input of the check on one host (hosts/check/check.sh). */
@@ -18,7 +19,7 @@ interface Visit {
     port: string;
 }
 
-/** Number of other nodes that each node tries to reach on flannel's port: all would be too many in a large cluster. */
+/** Number of other nodes that each node tries to reach on the add-on's ports: all would be too many in a large cluster. */
 const neighbours = 8;
 
 /**
@@ -43,7 +44,19 @@ export function looksOf(plan: ClusterPlan, names: string[] = []): Look[] {
             VISITS: own.map(({ port, to }) => `${port} ${to.address} ${to.name}`).join("\n"),
             VISITORS: visitors.map(({ port, from }) => `${port} ${from}`).join("\n"),
         });
-        return { name, role, settings: settings + network };
+        return { name, role, settings: settings + network + (role === "load-balancer" ? "" : podSettings(plan)) };
+    });
+}
+
+function podSettings({ network, kubeadm }: ClusterPlan): string {
+    const addon = namedAddon(network.cni);
+    return shellSettings({
+        CNI_FILE: addon ? networkAddons[addon].cniFile : "",
+        ADDON_LINKS: Object.values(networkAddons)
+            .flatMap(({ links }) => links)
+            .join(" "),
+        SERVICE_SUBNETS: network.serviceSubnet.replaceAll(",", " "),
+        RESOLV_CONF: String(kubeadm.kubeletConfiguration.resolvConf ?? ""),
     });
 }
 
@@ -51,6 +64,7 @@ export function looksOf(plan: ClusterPlan, names: string[] = []): Look[] {
 function visitsOf(places: Place[], { network, endpoint, etcd }: ClusterPlan): Visit[] {
     const of = (...roles: Role[]) => places.filter(({ role }) => roles.includes(role));
     const nodes = of("master", "worker");
+    const addon = namedAddon(network.cni);
     const members = etcd.topology === "stacked" ? of("master") : of("etcd");
     const among = (from: Place[], to: Place[], port: string) =>
         from.flatMap((one) =>
@@ -62,14 +76,14 @@ function visitsOf(places: Place[], { network, endpoint, etcd }: ClusterPlan): Vi
         ...among(of("master"), nodes, "10250/tcp"),
         ...among(of("master"), members, "2379/tcp"),
         ...among(members, members, "2380/tcp"),
-        ...(network.cni === "flannel"
-            ? nodes.flatMap((node, index) =>
-                  among(
-                      [node],
-                      [...nodes, ...nodes].slice(index + 1, index + 1 + Math.min(neighbours, nodes.length - 1)),
-                      "8472/udp",
-                  ),
-              )
-            : []),
+        ...(addon ? networkAddons[addon].ports : []).flatMap((port) =>
+            nodes.flatMap((node, index) =>
+                among(
+                    [node],
+                    [...nodes, ...nodes].slice(index + 1, index + 1 + Math.min(neighbours, nodes.length - 1)),
+                    port,
+                ),
+            ),
+        ),
     ];
 }

@@ -10,7 +10,7 @@ export async function run(stack: Stack, { json }: { json?: boolean }, names: str
         console.log(`Checks ${names.join(", ") || "all hosts"} of stack ${stack.name} …`);
     }
     const reports = await check(hosts, names, console.error);
-    const findings = judge(reports);
+    const findings = judge(reports, hosts.plan);
     const withFindings = reports.map((report) => ({ ...report, findings: findings.get(report.name) }));
     console.log(json ? JSON.stringify(withFindings, null, 2) : inWords(reports, findings));
     return exitStatusOf(findings);

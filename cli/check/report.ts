@@ -5,7 +5,7 @@ import type { Finding } from "../findings";
 export interface HostReport {
     name: string;
     findings: Finding[];
-    /** By key: system, size, cluster-id, machine-id, product-uuid, firewall, fsync, api-server, balanced-to. */
+    /** By key: system, size, cluster-id, machine-id, product-uuid, firewall, fsync, api-server, balanced-to, and those of pods.sh. */
     facts: Record<string, string>;
     /** Ports on which a program already listens: "6443/tcp". */
     taken: string[];

@@ -5,6 +5,9 @@
 #   PLACES    ports of this host that others will connect to: PORT/PROTOCOL, separated by spaces
 #   VISITS    connections that this host will open: lines "PORT/PROTOCOL ADDRESS NAME"
 #   VISITORS  hosts that will connect to this one: lines "PORT/PROTOCOL NAME"
+#   CNI_FILE, ADDON_LINKS, SERVICE_SUBNETS, RESOLV_CONF
+#             the configured add-on's file (may be empty), the links of all add-ons, the networks of Services, and
+#             kubelet's resolvConf (may be empty)
 #   VIRTUAL_IP, INTERFACE, OWN_ADDRESS, PORT, PEERS
 #             load balancers with a virtual IP address: that address, its interface (may be empty), and the addresses of this
 #             load balancer and of the others
@@ -34,6 +37,7 @@ export NODE_NAME
 . "$STEP_LIB/node/host-check.sh"
 . "$STEP_LIB/node/identity.sh"
 . "$here/network.sh"
+. "$here/pods.sh"
 . /dev/stdin
 
 fact() { printf 'fact\t%s\t%s\n' "$1" "$2"; }
@@ -71,6 +75,7 @@ check_role() {
       || finding red "containerd $(containerd_version) is older than 2.0" "set 'containerd: { upgrade: true }', or upgrade it yourself"
     if [ ! -e "$attempt_marker" ]; then check_new_host; fi
     check_leftovers
+    if [ "$ROLE" != etcd ]; then tell_pod_facts; fi
   fi
 }
 
@@ -79,8 +84,8 @@ check_leftovers() {
   local files links
   files=$(files_in /etc/cni/net.d | paste -sd ' ')
   [ -z "$files" ] || finding yellow "there are networks of another container engine: $files" \
-    "pods get the network whose file name sorts first, and kubeadm-ha's is 10-flannel.conflist; remove the files before it if nothing needs them"
-  links=$(find /sys/class/net -name cni0 -o -name flannel.1 -o -name 'cali*' -o -name cilium_host | sed 's#.*/##' | paste -sd ' ')
+    "pods get the network whose file name sorts first${CNI_FILE:+, and that of the add-on is $CNI_FILE}; remove the files before the add-on's if nothing needs them"
+  links=$(find /sys/class/net -mindepth 1 -printf '%f\n' | { grep -xF "${ADDON_LINKS// /$'\n'}" || true; } | paste -sd ' ')
   [ -z "$links" ] || finding yellow "there are network interfaces of a former cluster: $links" "restart the host"
   ! grep -qs -- '--root-dir' /etc/default/kubelet /etc/sysconfig/kubelet \
     || finding red "/etc/default/kubelet sets --root-dir, but kubeadm-ha expects kubelet's data in /var/lib/kubelet" "remove the argument"

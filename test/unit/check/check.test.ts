@@ -43,11 +43,11 @@ describe("preflight check of hosts", () => {
             reportOf("w2", { stdout: `time\t${now / 1000 + 400}`, ended: now }),
             reportOf("w3", { failed: "192.0.2.23 was not reached in 4 attempts: the host did not answer within 5 s" }),
         ];
-        assertGolden("check.txt", inWords(reports, judge(reports)));
+        assertGolden("check.txt", inWords(reports, judge(reports, planCluster(smallCluster()))));
     });
 
     it("reports no network problem for a host that could not be checked", () => {
         const reports = [report("m1", "unreached\t6443/tcp\tm2"), reportOf("m2", { failed: "no route to host" })];
-        assert.deepEqual(judge(reports).get("m1"), []);
+        assert.deepEqual(judge(reports, planCluster(smallCluster())).get("m1"), []);
     });
 });

@@ -1,0 +1,69 @@
+import ipaddr from "ipaddr.js";
+import { wordsOf } from "../../components/hostReport/hostAnswer";
+import type { ClusterPlan } from "../../config/clusterPlan";
+import { namedAddon } from "../../config/networkAddons";
+import type { Finding } from "../findings";
+import type { HostReport } from "./report";
+
+/** Finds what would keep pods on a new node from working (hosts/check/pods.sh). Only warns: the host itself can join. */
+export function podNeedsOf({ facts }: HostReport, { network }: ClusterPlan): Finding[] {
+    if (facts.routes === undefined) {
+        return [];
+    }
+    const subnets = (["podSubnet", "serviceSubnet"] as const).flatMap((setting) =>
+        network[setting].split(",").map((subnet) => ({ setting: `network.${setting}`, subnet })),
+    );
+    const servers = wordsOf(facts["name-servers"]).filter((server) => ipaddr.isValid(server));
+    const addon = namedAddon(network.cni);
+    const found: [words: string, advice: string][] = [
+        ...subnets.flatMap(({ setting, subnet }) =>
+            [
+                ...wordsOf(facts.routes)
+                    .filter((route) => collides(route, subnet))
+                    .map((route) => `its route to ${route.split(",")[0]}`),
+                ...servers.filter((server) => isWithin(server, subnet)).map((server) => `its name server ${server}`),
+            ].map((what): [string, string] => [
+                `${what} overlaps ${setting} (${subnet}), so one of the two would not be reached`,
+                `choose another ${setting} before you create the cluster`,
+            ]),
+        ),
+        ...wordsOf(facts.unrouted).map((subnet): [string, string] => [
+            `has no route to the Services (${subnet}), so the network add-on would not reach the API server`,
+            "add a default route, or one for this network through any interface",
+        ]),
+        ...(facts["forwarding-blocked"] ?? "")
+            .split(",")
+            .filter(Boolean)
+            .map((blocker): [string, string] => [
+                `${blocker} drops forwarded packets`,
+                `accept those from and to ${network.podSubnet}: pods need that`,
+            ]),
+    ];
+    if (servers.length === 0 || servers.some((server) => ipaddr.parse(server).range() === "loopback")) {
+        found.push([
+            `${facts["resolv-conf"]} has ${servers.length === 0 ? "no name server" : "a name server on loopback"}, so CoreDNS would not run here`,
+            "name a file with the network's name servers in kubeadm.kubeletConfiguration.resolvConf",
+        ]);
+    }
+    if (addon && facts.vxlan === "missing") {
+        found.push([
+            `the kernel has no module vxlan, which ${addon} uses by default`,
+            "install the kernel's additional modules",
+        ]);
+    }
+    return found.map(([words, advice]) => ({ level: "yellow", words, advice }));
+}
+
+/** A wider route through a gateway, such as a VPN's 10.0.0.0/8, says nothing about the addresses in use. */
+function collides(route: string, subnet: string): boolean {
+    const [network, kind] = route.split(",");
+    return isWithin(network, subnet) || (kind === "attached" && isWithin(subnet, network));
+}
+
+/** Both are networks or single addresses. */
+function isWithin(inner: string, outer: string): boolean {
+    const [[address, bits], [base, baseBits]] = [inner, outer].map((text) =>
+        ipaddr.parseCIDR(text.includes("/") ? text : `${text}/${text.includes(":") ? 128 : 32}`),
+    );
+    return address.kind() === base.kind() && bits >= baseBits && address.match(base, baseBits);
+}
