@@ -1,0 +1,43 @@
+import { commandLine } from "../commandLine";
+import { label } from "./objects";
+import type { RunScript } from "./scripts";
+
+type Action = "look" | "create" | "list" | "remove";
+
+/** Reaches the API through SSH and a master's own kubectl (hosts/verify/objects.sh), so that this machine needs neither. */
+export class Masters {
+    /**
+     * @param names those that have failed move to the end
+     * @param seconds that an action may take
+     */
+    constructor(
+        private names: string[],
+        private readonly id: string,
+        private readonly run: RunScript,
+        private readonly seconds: number,
+    ) {}
+
+    /** @throws Error if it fails on all masters */
+    async do(action: Action, more: Record<string, string> = {}): Promise<string> {
+        const failures = new Map<string, string[]>();
+        for (const host of this.names) {
+            const settings = { ACTION: action, LABEL: label, RUN: this.id, ...more };
+            const [outcome] = await this.run("objects", [{ host, settings }], this.seconds);
+            if ("stdout" in outcome) {
+                return outcome.stdout;
+            }
+            failures.set(outcome.failed, [...(failures.get(outcome.failed) ?? []), host]);
+            this.names = [...this.names.filter((name) => name !== host), host];
+        }
+        const what = action === "look" ? "list the Nodes" : `${action} the test pods in kube-system`;
+        throw new Error(
+            [
+                `No master could ${what}:`,
+                ...[...failures].map(([reason, hosts]) => `  ${hosts.join(", ")}: ${reason}`),
+                action === "remove"
+                    ? `The next run removes them, and so does 'kubectl --namespace kube-system delete service --selector ${label}'.`
+                    : `If a policy refuses them, exempt objects with the label ${label}. Else see '${commandLine("status")}'.`,
+            ].join("\n"),
+        );
+    }
+}

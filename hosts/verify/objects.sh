@@ -1,0 +1,64 @@
+#!/usr/bin/env bash
+# objects: manages the objects of `npm run verify` through this master's API server.
+# Reads settings from stdin, as shell variables:
+#   ACTION    look    prints what hosts/status/cluster.sh does
+#             create  removes the objects of earlier runs, and creates SERVICE and then OBJECTS
+#             list    prints this run's objects, as soon as all pods have an address, or after WAIT seconds
+#             remove  removes this run's objects. Prints "replaced" if another run has done that
+#   LABEL, RUN         the key and the value of the objects' label
+#   SERVICE, OBJECTS   JSON. @IMAGE@ stands for the sandbox image, and @OWNER@ for the uid of the Service
+# list prints lines with fields separated by tabs:
+#   service NAME ADDRESSES
+#   pod NAME NODE UID ADDRESSES HOST-ADDRESS REFUSAL
+#   event POD MESSAGE    a warning about a pod
+set -euo pipefail
+here=$(dirname "$(readlink -f "$0")")
+readonly here
+export LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
+unset {http,https,all,no}_proxy {HTTP,HTTPS,ALL,NO}_PROXY
+. /dev/stdin
+. "$here/../status/cluster.sh"
+
+in_namespace() { ask_own_api_server "$1" --namespace kube-system "${@:2}"; }
+
+look() {
+  local nodes
+  nodes=$(list_nodes 15)
+  echo "$nodes"
+  tell_pod_network "$(wc -l <<<"$nodes")"
+}
+
+create() {
+  local image owner
+  remove_labelled "$LABEL"
+  # The key is sandbox_image before containerd 2.0.
+  image=$(containerd config dump 2>/dev/null | sed -En "s/^ *sandbox(_image)? = ['\"](.+)['\"]$/\2/p" | tail -n 1) || true
+  owner=$(in_namespace 60 create --validate=false --filename - --output 'jsonpath={.metadata.uid}' <<<"$SERVICE")
+  sed "s#@IMAGE@#${image:-registry.k8s.io/pause}#g; s#@OWNER@#$owner#g" <<<"$OBJECTS" \
+    | in_namespace 900 create --validate=false --filename - >/dev/null
+}
+
+list() {
+  local pods
+  while pods=$(list_objects pods --selector "$LABEL=$RUN") && has_waiting_pod <<<"$pods" && [ "$SECONDS" -lt "$WAIT" ]; do sleep 0.5; done
+  [ -n "$pods" ] || pods=$(list_objects pods --selector "$LABEL=$RUN")
+  echo "$pods"
+  list_objects services --selector "$LABEL=$RUN"
+  list_objects services --field-selector metadata.name=kubernetes --namespace default
+  if has_waiting_pod <<<"$pods"; then list_objects events --field-selector type=Warning,involvedObject.kind=Pod; fi
+}
+
+list_objects() { in_namespace 30 get "$@" --output "go-template-file=$here/objects.template"; }
+
+has_waiting_pod() { awk -F '\t' '$1 == "pod" && $5 == "" && $7 == "" { found = 1 } END { exit !found }'; }
+
+remove() {
+  local removed
+  removed=$(remove_labelled "$LABEL=$RUN")
+  [[ $removed == *service/* ]] || echo replaced
+}
+
+# With force, because a node that is off would never confirm it. kubelet still stops the pods.
+remove_labelled() { in_namespace 900 delete pods,networkpolicies,services --selector "$1" --force --wait=false --output name; }
+
+"$ACTION"
