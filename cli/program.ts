@@ -1,4 +1,4 @@
-import { Command, Option } from "commander";
+import { Command, InvalidArgumentError, Option } from "commander";
 import { version } from "../package.json";
 import { commandLine } from "./commandLine";
 import type { Backends, Stack, StackOptions } from "./stack/stack";
@@ -168,6 +168,16 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
         .addOption(new Option("--html", "prints an HTML page with a picture of the cluster").conflicts("svg"))
         .option("--svg", "prints only the picture");
 
+    onStack(
+        "verify",
+        "Proves from a pod on each node that pods reach each other, a Service, DNS and the API server",
+        "Creates pods, a Service and a NetworkPolicy in kube-system, and removes them (docs/operations/verify.md). Exit status: 0 if all works, 1 if a node is not in both the cluster and the configuration, 2 if something fails or could not be tested.",
+        2,
+        () => require("./verify/main"),
+    )
+        .option("--wait <seconds>", "how long a Node may be not Ready, and a probe is repeated", seconds, 30)
+        .addOption(json());
+
     // Without arguments, the list of commands is the answer and no mistake.
     program.parseAsync(process.argv.length > 2 ? process.argv : [...process.argv, "--help"]).catch((error: Error) => {
         console.error(`\n${process.env.KUBEADM_HA_DEBUG ? error.stack : error.message}`);
@@ -182,6 +192,13 @@ function refuseMissingValues(command: Command): void {
             command.error(`error: option '${flags}' argument missing`);
         }
     }
+}
+
+function seconds(text: string): number {
+    if (!/^\d+$/.test(text) || Number(text) > 3600) {
+        throw new InvalidArgumentError("Use a whole number from 0 to 3600.");
+    }
+    return Number(text);
 }
 
 interface StackCommand {

@@ -211,6 +211,12 @@ export class TestStack {
         return { status, output: stdout + stderr };
     }
 
+    /** Runs `npm run verify`. */
+    verify(...options: string[]): Run {
+        const { status, stdout, stderr } = this.command("verify", ...options);
+        return { status, output: options.includes("--json") && stdout ? stdout : stdout + stderr };
+    }
+
     /** Runs a script of package.json for this stack, and calls `act` once, when its output has these words. */
     async interrupted(name: string, args: string[], words: string, act: () => Promise<void>): Promise<Run> {
         const [program, ...rest] = this.script(name, args);
