@@ -23,6 +23,7 @@ const description = `Creates a highly available cluster on this machine. It need
   2. Downloads Pulumi and Kubernetes, or builds them, in ${cacheRoot()} (KUBEADM_HA_CACHE).
   3. Starts the lab's hosts: ${defaultHosts.join(" ")}.
   4. Runs pulumi up with Pulumi.dev.yaml, and waits until the nodes are Ready.
+  5. Runs npm run verify: pods must reach each other, a Service, DNS and the API server.
 
 You can run it again at any time: it continues where it stopped.
 To remove the cluster: npm run pulumi -- destroy, then npm run lab -- down. More: docs/lab.md`;
@@ -48,6 +49,7 @@ async function main(): Promise<void> {
         npmRun("kubectl", ["wait", "--for=condition=Ready", "nodes", "--all", "--timeout=300s"]),
     );
     await npmRun("kubectl", ["get", "nodes", "-o", "wide"]);
+    await stage("Pod network", () => npmRun("cli", ["verify", "--stack", "dev", "--wait", "120"]));
     console.log(whatNext);
 }
 
@@ -72,8 +74,8 @@ async function stage(title: string, work: () => Promise<unknown>): Promise<void>
     console.log(`== ${title}: ${inWords((Date.now() - started) / 1000)}`);
 }
 
-/** Runs a command of this project on this terminal, like `npm run COMMAND -- ARGS`. */
-async function npmRun(command: "pulumi" | "kubectl", args: string[]): Promise<void> {
+/** Runs a script of the toolchain on this terminal, as `npm run` does. */
+async function npmRun(command: "pulumi" | "kubectl" | "cli", args: string[]): Promise<void> {
     const tsx = join(projectFolder, "node_modules", ".bin", "tsx");
     const script = join("toolchain", `${command}.ts`);
     const status = await new Promise<number | null>((resolve, reject) => {
@@ -83,7 +85,7 @@ async function npmRun(command: "pulumi" | "kubectl", args: string[]): Promise<vo
     });
     if (status !== 0) {
         throw new Error(
-            `${command} ${args[0]} failed; see its messages above. ` +
+            `${command === "cli" ? "npm run" : command} ${args[0]} failed; see its messages above. ` +
                 "Fix the cause, then run npm start again: it continues from here.",
         );
     }

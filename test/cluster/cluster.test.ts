@@ -227,6 +227,13 @@ describe("cluster lifecycle", function () {
             assert.deepEqual(cluster.stack.plan(), []);
         });
 
+        it("has a pod network that works after all these changes", () => {
+            // It waits only for what does not work yet.
+            const { status, output } = cluster.stack.verify("--wait=120");
+            assert.equal(status, 0, output);
+            assert.equal(output.match(/^\w+( +ok){4}$/gm)?.length, 4, output);
+        });
+
         it("destroys the cluster, and leaves clean hosts", async () => {
             cluster.stack.destroyOrThrow();
             for (const name of cluster.hostsOn()) {
