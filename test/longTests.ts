@@ -87,6 +87,7 @@ export const subjects: Record<string, string[]> = {
     upgradeExternalEtcd: upgradeCode,
     upgradeInterrupted: upgradeCode,
     upgradeTakenBack: upgradeCode,
+    verify: ["cli/verify", "cli/podNetwork.ts", "hosts/verify", "hosts/status"],
     virtualIp: ["hosts/lib/load-balancer", "hosts/check-load-balancer", "components/loadBalancer"],
 };
 
