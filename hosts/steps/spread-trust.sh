@@ -34,6 +34,10 @@ tell_cluster_info() {
     || die "the ConfigMap kube-public/cluster-info could not be written"
 }
 
+is_required() { [[ " ${required[*]} " == *" $1 "* ]]; }
+
+is_rotating() { [ "$(certificate_ids "$cluster_ca" | wc -l)" -gt 1 ]; }
+
 # restart NAMESPACE/KIND/NAME: restarts the workload, if it exists and was not restarted for these CAs yet. Their order
 # does not matter.
 restart() {
@@ -43,13 +47,15 @@ restart() {
     --output "jsonpath={.metadata.name} {.spec.template.metadata.annotations.$annotation}" 2>>"$STEP_LOG") \
     || die "cannot find out from the API server at $ENDPOINT whether $1 exists"
   [ -n "$present" ] || return 0
+  # The step also runs for a renewed certificate, long after a rotation. A missing annotation shows no change of the CAs.
+  [ -n "${present#* }" ] || is_required "$1" || is_rotating || return 0
   if [ "${present#* }" != "$cas" ]; then
     say "restarts $1 to make it trust the current CAs"
     note spread-trust
     run kube --namespace "$namespace" patch "$workload" --patch "{\"spec\":{\"template\":{\"metadata\":{\"annotations\":{\"$annotation\":\"$cas\"}}}}}" \
       || die "$1 could not be restarted"
   fi
-  if [[ " ${required[*]} " == *" $1 "* ]]; then
+  if is_required "$1"; then
     run kube_within 600 --namespace "$namespace" rollout status "$workload" || die "$1 has not restarted within 10 minutes" \
       "look at its pods (kubectl --namespace $namespace describe pods), then run 'pulumi up' again"
   else
