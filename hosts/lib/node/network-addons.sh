@@ -26,5 +26,7 @@ remove_pod_links() {
   for link in "${addon_links[@]}"; do ip link delete "$link" 2>/dev/null || true; done
 }
 
-# Cilium's programs stay attached to the host's links and sockets for as long as they are pinned.
-unpin_addon_programs() { rm -rf /sys/fs/bpf/cilium /sys/fs/bpf/tc/globals/cilium_* 2>/dev/null || true; }
+# Detaches the programs that Cilium has attached with pinned BPF links. Before Linux 6.6, those on network links are tc
+# filters instead, which stay until a reboot. So the maps stay, too: without its tail calls, a filter drops packets.
+# Source: cilium/cilium, cilium-dbg/cmd/post_uninstall_cleanup.go
+unpin_addon_programs() { rm -rf /sys/fs/bpf/cilium/{socketlb,devices/*,endpoints/*}/links 2>/dev/null || true; }

@@ -29,8 +29,10 @@ describe("network add-ons on hosts", () => {
         }
     });
 
-    it("lose their links, tables and pinned programs when the node is reset", () => {
-        for (const file of ["cilium/socketlb/link", "tc/globals/cilium_lxc", "tc/globals/other"]) {
+    it("lose their links, tables and pinned links when the node is reset, but no maps that tc filters may use", () => {
+        const links = ["cilium/socketlb/links/cgroup/cil_sock4_connect", "cilium/devices/eth0/links/cil_from_netdev"];
+        const maps = ["tc/globals/cilium_calls_netdev_00002", "tc/globals/other"];
+        for (const file of [...links, ...maps]) {
             host.write(`sys/fs/bpf/${file}`, "");
         }
         const { stdout, stderr } = host.run(
@@ -45,8 +47,10 @@ describe("network add-ons on hosts", () => {
         for (const call of [...calls, "delete table ip kube-proxy", "delete table ip calico"]) {
             assert.ok(stdout.split("\n").includes(call), call);
         }
-        assert.ok(!host.has("sys/fs/bpf/cilium") && !host.has("sys/fs/bpf/tc/globals/cilium_lxc"));
-        assert.ok(host.has("sys/fs/bpf/tc/globals/other"));
+        assert.deepEqual(
+            [...links, ...maps].filter((file) => host.has(`sys/fs/bpf/${file}`)),
+            maps,
+        );
     });
 
     // The forms of the rules: Calico's felix/rules/static.go, and Cilium's pkg/datapath/iptables/custom_chain.go.
@@ -84,16 +88,24 @@ describe("network add-ons on hosts", () => {
         });
 
         it("do not stop the rotation if they are slow, except for the flannel of this program", () => {
-            const { status, stderr } = spreadTrust(["kube-system/daemonset/cilium"], [], "false");
+            const { status, stderr } = spreadTrust(["kube-system/daemonset/cilium"], [], { rollout: "false" });
             assert.equal(status, 0, stderr);
             assert.match(stderr, /kube-system\/daemonset\/cilium has not restarted yet/);
-            assert.equal(spreadTrust(["kube-flannel/daemonset/kube-flannel-ds"], [], "false").status, 1);
+            assert.equal(spreadTrust(["kube-flannel/daemonset/kube-flannel-ds"], [], { rollout: "false" }).status, 1);
         });
 
-        /** Runs the step in a cluster with these workloads and pods. */
-        function spreadTrust(workloads: string[], pods: string[], rollout = "true") {
+        it("are restarted in the last phase, but not after a rotation that has left them alone", () => {
+            const all = [...ofKubernetes, ...ofCalico];
+            assert.deepEqual(spreadTrust(all, [], { cas: 1, annotation: "of-two" }).restarted, all);
+            const { status, restarted, stderr } = spreadTrust(all, [], { cas: 1 });
+            assert.equal(status, 0, stderr);
+            assert.deepEqual(restarted, ofKubernetes);
+        });
+
+        /** Runs the step in a cluster with these workloads and pods; by default, in the first phase of a rotation. */
+        function spreadTrust(workloads: string[], pods: string[], { rollout = "true", cas = 2, annotation = "" } = {}) {
             host.write("etc/kubeadm-ha/host.conf", "ENDPOINT=192.0.2.10:6443\n");
-            host.write("run/kubeadm-ha/cluster-ca.crt", testCa.certificate);
+            host.write("run/kubeadm-ha/cluster-ca.crt", `${testCa.certificate.trim()}\n`.repeat(cas));
             const { status, stdout, stderr } = host.run(
                 ["core/receive", "core/wait", "node/annotations", "node/kubectl"],
                 `exec 3>&1
@@ -106,7 +118,7 @@ describe("network add-ons on hosts", () => {
                     *cluster-info) return 1 ;;
                     'get pods '*) printf 'some %s kube-root-ca.crt\\n' ${pods.join(" ")} ;;
                     *' patch '*) echo "$2/$4" >&3 ;;
-                    *) if [[ " ${workloads.join(" ")} " == *" $3/$5 "* ]]; then echo "\${5#*/} "; fi ;;
+                    *) if [[ " ${workloads.join(" ")} " == *" $3/$5 "* ]]; then echo "\${5#*/} ${annotation}"; fi ;;
                   esac
                 }
                 . scripts/steps/spread-trust.sh`,
