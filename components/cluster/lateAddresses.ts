@@ -106,7 +106,7 @@ class Reader {
 }
 
 /** The plan does not depend on an add-on's values, so each of them may be an Output or a secret. */
-const isInValues = (path: string) => /^(addons\[\d+\]\.values|network\.cniValues)\./.test(path);
+const isInValues = (path: string) => /^(addons\[\d+\]\.values|network\.cni(Values|Env))\./.test(path);
 
 const isAddress = (path: string) => /\.(host|nodeIp|hostKey|address)$|(^|\.)endpoint$/.test(path);
 
@@ -126,7 +126,10 @@ function standIn(path: string, number: number): string {
 }
 
 function refuse(path: string, words: string): never {
-    throw new ConfigError([{ path: `cluster.${path}`, words: `${words}; only addresses and host keys may be` }]);
+    const allowed = isInValues(`${path}.`)
+        ? "single values in it"
+        : "addresses, host keys and single values of add-ons";
+    throw new ConfigError([{ path: `cluster.${path}`, words: `${words}; only ${allowed} may be` }]);
 }
 
 /** A secret map has its keys only when it is known. Hosts without an entry use a different setting. */
