@@ -7,10 +7,8 @@ import { withSecretsMarked } from "../pulumi/keepSecret";
 import { installChart } from "./chart";
 import { cilium } from "./cilium";
 import { flannel } from "./flannel";
-import { HandOver } from "./handOver";
 import { addonManifests, type LoadedManifest } from "./loadManifest";
 import { Manifest, type ManifestOptions } from "./manifest";
-import { leftToHelm, type NetworkPart } from "./networkChange";
 import { type NetworkManifest, networkManifest } from "./networkManifest";
 
 export interface AddonsArgs {
@@ -19,8 +17,6 @@ export interface AddonsArgs {
     manifest?: NetworkManifest;
     /** Those of `addons`, by name. Default: they are read from the files or URLs in `plan`. */
     manifests?: Map<string, LoadedManifest>;
-    /** The pod network in the state. */
-    presentNetwork?: Promise<NetworkPart[]>;
     kubeconfig: pulumi.Input<string>;
     /** When it is deleted, everything in the cluster is gone, too. */
     wholeCluster: pulumi.Resource;
@@ -78,23 +74,17 @@ export class Addons extends pulumi.ComponentResource {
     }
 
     private network(): pulumi.Output<pulumi.Resource>[] {
-        const { plan, prepared, reconciled = [], presentNetwork = Promise.resolve([]) } = this.args;
+        const { plan, prepared, reconciled = [] } = this.args;
         const { cni, podSubnet } = plan.network;
         const name = `${this.name}-network`;
         if (cni === "none") {
             return [];
         }
-        const options = this.optionsAfter(prepared);
         if (cni === "cilium") {
-            const chart = cilium(plan);
-            const release = presentNetwork.then((present) => {
-                const objects = leftToHelm(plan, present);
-                const retained = objects.length > 0 ? [new HandOver(name, objects, chart, options)] : [];
-                // Its agents may use the endpoint, and a new one works only after the masters have it.
-                return installChart(name, chart, this.optionsAfter([...prepared, ...reconciled, ...retained]));
-            });
-            return [pulumi.output(release)];
+            // Its agents may use the endpoint, and a new one works only after the masters have it.
+            return [pulumi.output(installChart(name, cilium(plan), this.optionsAfter([...prepared, ...reconciled])))];
         }
+        const options = this.optionsAfter(prepared);
         const { manifest = networkManifest(plan) } = this.args;
         const loaded = manifest ?? {
             objects: flannel({ podSubnet, pluginOnHosts: plan.packages.source === "bundle" }),

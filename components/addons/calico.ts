@@ -22,11 +22,11 @@ export interface Container {
 const { agent } = networkAddons.calico;
 
 /**
- * Returns Calico's objects with the cluster's settings and the user's values, as environment variables of calico-node.
+ * Returns Calico's objects with the cluster's settings and the user's, as environment variables of calico-node.
  * Source of their names: projectcalico/calico, node/pkg/lifecycle/startup
  * @throws FileError if the manifest is not Calico's
  */
-export function calico(manifest: KubernetesObject[], { podSubnet, cniValues }: ClusterPlan["network"]) {
+export function calico(manifest: KubernetesObject[], { podSubnet, cniEnv }: ClusterPlan["network"]) {
     const objects = manifest.map((object) => (object.kind === agent.kind ? structuredClone(object) : object));
     const node = objects.flatMap(containersOf).find(({ name }) => name === agent.name);
     if (!node) {
@@ -39,7 +39,7 @@ export function calico(manifest: KubernetesObject[], { podSubnet, cniValues }: C
         IP_AUTODETECTION_METHOD: present.IP_AUTODETECTION_METHOD ?? "kubernetes-internal-ip",
         // Within a subnet, pods' packets would have no tunnel. Most clouds drop those.
         ...(present.CALICO_IPV4POOL_VXLAN === "CrossSubnet" && { CALICO_IPV4POOL_VXLAN: "Always" }),
-        ...cniValues,
+        ...cniEnv,
     };
     node.env = [
         ...(node.env ?? []).filter(({ name }) => !(name in variables)),

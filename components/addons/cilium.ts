@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { isTree, type Tree } from "../../config/files/tree";
 import { splitHostAndPort } from "../../config/schema/formats";
+import { lacksKubeProxy } from "../../config/validation/lacksKubeProxy";
 import type { Chart } from "./chart";
 
 /** Source of both, and of the names of the values: cilium/charts, CNAME and cilium-1.20.0.tgz */
@@ -9,7 +10,7 @@ const repository = "https://helm.cilium.io";
 const version = "1.20.0";
 
 /** Cilium's chart, with values that fit the cluster. Its agents take their addresses from the Nodes. */
-export function cilium(plan: ClusterPlan): Chart & { namespace: string; values: Tree } {
+export function cilium(plan: ClusterPlan): Chart & { values: Tree } {
     const { cniSource, cniValues = {} } = plan.network;
     const source = cniSource
         ? { chart: cniSource, version: /^oci:\/\/.*\/[^:@/]+$/.test(cniSource) ? version : undefined }
@@ -26,19 +27,18 @@ export function cilium(plan: ClusterPlan): Chart & { namespace: string; values: 
 function valuesOf({ network, endpoint, kubeadm, masters, workers }: ClusterPlan, given: Tree): Tree {
     const { podSubnet, dnsDomain } = network;
     const { host, port } = splitHostAndPort(endpoint);
-    const lacksKubeProxy =
-        kubeadm.clusterConfiguration.proxy?.disabled ||
-        kubeadm.initConfiguration.skipPhases?.some((phase) => ["addon", "addon/kube-proxy"].includes(phase));
     return {
         // The chart's default is a pool of its own, 10.0.0.0/8.
         ipam: { mode: "kubernetes", operator: { clusterPoolIPv4PodCIDRList: [podSubnet] } },
         ...(given.routingMode === "native" && { ipv4NativeRoutingCIDR: podSubnet }),
         // Without kube-proxy, the Service of the API server works only after Cilium has started.
-        ...((lacksKubeProxy || [true, "true"].some((on) => on === given.kubeProxyReplacement)) && {
+        ...((lacksKubeProxy(kubeadm) || [true, "true"].some((on) => on === given.kubeProxyReplacement)) && {
             kubeProxyReplacement: true,
             k8sServiceHost: host,
             k8sServicePort: port,
         }),
+        // By default, Cilium renames the files of other programs in /etc/cni/net.d.
+        cni: { exclusive: false },
         hubble: { peerService: { clusterDomain: dnsDomain } },
         // Pods read their settings only when they start.
         rollOutCiliumPods: true,

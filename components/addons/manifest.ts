@@ -11,8 +11,6 @@ export interface ManifestOptions extends pulumi.ComponentResourceOptions {
     after: pulumi.Input<pulumi.Resource>[];
 }
 
-export const manifestType = "kubeadm:index:Manifest";
-
 /**
  * The objects of a manifest, one plain resource each. No other form can be previewed while the API server is
  * unreachable. Nothing waits for readiness, because pods wait for nodes and, without a network, nodes wait for pods.
@@ -20,7 +18,7 @@ export const manifestType = "kubeadm:index:Manifest";
 export class Manifest extends pulumi.ComponentResource {
     constructor(name: string, objects: KubernetesObject[], opts: ManifestOptions) {
         const { deletedWith, after, ...options } = opts;
-        super(manifestType, name, {}, options);
+        super("kubeadm:index:Manifest", name, {}, options);
         const create = (object: KubernetesObject, dependsOn: pulumi.Input<pulumi.Resource>[]) =>
             new ManifestObject(`${name}-${nameOf(object)}`, withoutWaiting(object), {
                 parent: this,

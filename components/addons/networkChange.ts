@@ -1,6 +1,7 @@
+import { Output } from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import type { KubernetesObject } from "../../config/files/readManifest";
-import { namedAddon, networkAddonNames } from "../../config/networkAddons";
+import { networkAddonNames, networkAddons } from "../../config/networkAddons";
 import { ConfigError } from "../../config/validation/configError";
 import { valueAt } from "../../config/validation/settingPath";
 import { cilium } from "./cilium";
@@ -15,7 +16,12 @@ export interface NetworkPart {
     outputs?: object;
 }
 
-type Replaced = NonNullable<ClusterPlan["network"]["replaceCni"]>;
+type Removed = NonNullable<ClusterPlan["network"]["removeCni"]>;
+
+/** Parts of the names of other add-ons' DaemonSets. One that is missing here gets a warning instead of a refusal. */
+const otherAgents = ["antrea", "canal", "kindnet", "kube-ovn", "kube-router", "ovnkube", "weave"];
+
+const releaseType = "kubernetes:helm.sh/v3:Release";
 
 const guide = "docs/network.md, 'Change the add-on'";
 
@@ -31,15 +37,17 @@ export function checkNetworkChange(
     present: NetworkPart[],
     hasNodes: boolean,
 ): string[] {
-    const { cni, replaceCni } = plan.network;
-    const wanted = objects.map((object) => ({ type: `:${object.kind}`, name: nameOf(object), outputs: object }));
-    if (cni !== "cilium" && present.some(isRelease) && addonsIn(wanted).includes("cilium")) {
-        refuse(
-            `is a manifest of Cilium, but Helm would delete the same objects with its release; keep cilium, and set cniSource or cniValues`,
-        );
+    const { cni, removeCni } = plan.network;
+    const wanted: NetworkPart[] =
+        cni === "cilium"
+            ? [{ type: releaseType, name: "", outputs: cilium(plan) }]
+            : objects.map((object) => ({ type: `:${object.kind}`, name: nameOf(object), outputs: object }));
+    if (cni === "flannel") {
+        wanted.push({ type: ":DaemonSet", name: networkAddons.flannel.agent.name });
     }
-    const changes = [...removals(plan, present, wanted), ...conversions(plan, present, wanted)];
-    const confirmed = changes.find(({ addon }) => addon === replaceCni);
+    refuseSecondCilium(present, wanted);
+    const changes = [...removals(present, wanted), ...conversions(present, wanted)];
+    const confirmed = changes.find(({ addon }) => addon === removeCni);
     if (confirmed) {
         return [
             `cluster.network.cni ${confirmed.words}. Pods have no network until you restart their nodes (${guide})`,
@@ -47,12 +55,13 @@ export function checkNetworkChange(
     }
     for (const { addon, words, instead } of changes) {
         refuse(
-            `${words}, and all pods would lose their network; ${instead}, or confirm the change with network.replaceCni: ${addon} (${guide})`,
+            `${words}, and all pods would lose their network; ${instead}, or confirm the change with network.removeCni: ${addon} (${guide})`,
         );
     }
     return [
-        ...(replaceCni
-            ? [`cluster.network.replaceCni has no effect, because this run does not replace ${replaceCni}. Remove it`]
+        ...doubts(present, wanted),
+        ...(removeCni
+            ? [`cluster.network.removeCni has no effect, because this run does not remove ${removeCni}. Remove it`]
             : []),
         ...(hasNodes && present.length === 0 && cni !== "none"
             ? [
@@ -62,72 +71,145 @@ export function checkNetworkChange(
     ];
 }
 
-/** The objects of a manifest of Cilium that its release takes over in this run. */
-export function leftToHelm({ network }: ClusterPlan, present: NetworkPart[]): NetworkPart[] {
-    return network.cni === "cilium" && addonsIn(present).join() === "cilium" && !present.some(isRelease) ? present : [];
+/** Pulumi creates the new form before it deletes the old one, and both have the same objects. No confirmation helps. */
+function refuseSecondCilium(present: NetworkPart[], wanted: NetworkPart[]): void {
+    if (![present, wanted].every((parts) => agentsIn(parts).includes("cilium"))) {
+        return;
+    }
+    if (present.some(isRelease) && !wanted.some(isRelease)) {
+        refuse(
+            `is a manifest of Cilium, but Helm would delete the same objects with its release; keep cilium, and set cniSource or cniValues (${guide})`,
+        );
+    }
+    if (!present.some(isRelease) && wanted.some(isRelease)) {
+        refuse(
+            `is cilium, but the cluster has Cilium from a manifest, whose objects Helm cannot take over; keep the manifest (${guide})`,
+        );
+    }
 }
 
 interface Change {
     /** What confirms it. */
-    addon: Replaced;
+    addon: Removed;
     words: string;
     instead: string;
 }
 
-function removals({ network: { cni } }: ClusterPlan, present: NetworkPart[], wanted: NetworkPart[]): Change[] {
-    const named = namedAddon(cni);
-    const staying = named ? [named] : addonsIn(wanted);
-    const keepsAgent = daemonSetsOf(present).some((name) => daemonSetsOf(wanted).includes(name));
-    return addonsIn(present)
-        .filter((addon) => (addon === "manifest" ? !keepsAgent : !staying.includes(addon)))
-        .map((addon) => ({
-            addon,
-            words: `removes ${addon === "manifest" ? "the add-on of the previous manifest" : addon} from the running cluster`,
-            instead: "set it back",
-        }));
+function removals(present: NetworkPart[], wanted: NetworkPart[]): Change[] {
+    const [had, gets] = [present, wanted].map(agentsIn);
+    const removal = (addon: Removed, name: string = addon) => ({
+        addon,
+        words: `removes ${name} from the running cluster`,
+        instead: "set it back",
+    });
+    const own = networkAddonNames.filter((addon) => had.includes(addon));
+    if (own.length > 0) {
+        return own.filter((addon) => !gets.includes(addon)).map((addon) => removal(addon));
+    }
+    const isRemoved = had.length > 0 ? !had.some((agent) => gets.includes(agent)) : losesUnknownAgent(present, wanted);
+    return isRemoved ? [removal("manifest", "the add-on of the previous manifest")] : [];
 }
 
-/** Finds a move from an add-on's manifest to its name that would change how the add-on works. */
-function conversions(plan: ClusterPlan, present: NetworkPart[], wanted: NetworkPart[]): Change[] {
-    const { cni } = plan.network;
-    const setting = (parts: NetworkPart[], configMap: string, key: string) => {
-        const value = valueAt(parts.find(({ name }) => name.endsWith(`-${configMap}`))?.outputs, ["data", key]);
-        return typeof value === "string" ? value : undefined;
-    };
-    if (cni === "calico" && present.some(isCalicoOperator)) {
-        return [
-            { addon: cni, words: "removes Calico's operator and what it has installed", instead: "keep the manifest" },
-        ];
-    }
-    if (cni === "calico") {
-        const [had, gets] = [present, wanted].map((parts) => setting(parts, "calico-config", "calico_backend"));
-        const instead = "set your manifest as network.cniSource";
-        return had && had !== gets
-            ? [{ addon: cni, words: `changes Calico's backend from ${had} to ${gets}`, instead }]
+/** All DaemonSets that could be the agent go, and none comes that could be the same under a new name. */
+function losesUnknownAgent(present: NetworkPart[], wanted: NetworkPart[]): boolean {
+    // Multus only calls other plugins, and stays when they change.
+    const [had, gets] = [present, wanted].map((parts) =>
+        namesOf(parts, "DaemonSet").filter((name) => !name.includes("multus")),
+    );
+    const mayBeRenamed = gets.length > 0 && agentsIn(wanted).length === 0;
+    return had.length > 0 && !had.some((name) => gets.includes(name)) && !mayBeRenamed;
+}
+
+/** Finds changes of how an add-on that stays works. */
+function conversions(present: NetworkPart[], wanted: NetworkPart[]): Change[] {
+    return modes.flatMap(({ addon, name, of, instead }) => {
+        const [had, gets] = [present, wanted].map(of);
+        return typeof had === "string" && typeof gets === "string" && had !== gets
+            ? [{ addon, words: `changes ${name} from ${had} to ${gets}`, instead }]
             : [];
-    }
-    const had = setting(leftToHelm(plan, present), "cilium-config", "ipam");
-    const gets = had && valueAt(cilium(plan).values, ["ipam", "mode"]);
-    const instead = "set the manifest's ipam.mode and ranges in network.cniValues";
-    return typeof gets === "string" && had !== gets
-        ? [{ addon: "cilium", words: `changes Cilium's ipam.mode from ${had} to ${gets}`, instead }]
-        : [];
+    });
+}
+
+/** Returns warnings about changes that may or may not take the network away. */
+function doubts(present: NetworkPart[], wanted: NetworkPart[]): string[] {
+    const staying = agentsIn(present).filter((agent) => agentsIn(wanted).includes(agent));
+    // An operator's manifest has no DaemonSet.
+    const kind = namesOf(present, "DaemonSet").length === 0 && staying.length === 0 ? "Deployment" : "DaemonSet";
+    const gone = namesOf(present, kind).filter(
+        (name) => !namesOf(wanted, kind).includes(name) && !staying.some((agent) => name.includes(agent)),
+    );
+    const unknown = modes.filter(({ of }) => of(present) !== undefined && Output.isInstance(of(wanted)));
+    return [
+        ...(gone.length > 0 ? [`removes ${gone.join(", ")}. If pods get their network from that, they lose it`] : []),
+        ...unknown.map(
+            ({ name }) => `may change ${name}, whose value is an Output. If it does, pods lose their network`,
+        ),
+    ].map((words) => `cluster.network.cni ${words} (${guide})`);
+}
+
+interface Mode extends Omit<Change, "words"> {
+    name: string;
+    /** Undefined if these parts do not have it. */
+    of(parts: NetworkPart[]): unknown;
+}
+
+/** Settings that running pods depend on. Sources: Calico's manifests/calico.yaml; Cilium's templates/cilium-configmap.yaml */
+const modes: Mode[] = [
+    {
+        addon: "calico",
+        name: "Calico's installation",
+        of: (parts) => {
+            const way = parts.some(isCalicoOperator) ? "its operator" : "a plain manifest";
+            return agentsIn(parts).includes("calico") ? way : undefined;
+        },
+        instead: "set it back",
+    },
+    {
+        addon: "calico",
+        name: "Calico's backend",
+        of: (parts) => inConfigMap(parts, "calico-config", "calico_backend"),
+        instead: "use a manifest with the same backend (with calico, as network.cniSource)",
+    },
+    {
+        addon: "cilium",
+        name: "Cilium's ipam.mode",
+        of: (parts) => inRelease(parts, "ipam", "mode") ?? inConfigMap(parts, "cilium-config", "ipam"),
+        instead: "set it back",
+    },
+    {
+        addon: "cilium",
+        name: "Cilium's routing mode",
+        of: (parts) => {
+            const isNative = ["eni", "gke"].some((cloud) => inRelease(parts, cloud, "enabled") === true);
+            return inRelease(parts)
+                ? inRelease(parts, "routingMode") || (isNative ? "native" : "tunnel")
+                : inConfigMap(parts, "cilium-config", "routing-mode");
+        },
+        instead: "set it back",
+    },
+];
+
+function inConfigMap(parts: NetworkPart[], configMap: string, key: string): unknown {
+    const found = parts.find(({ type, name }) => type.endsWith(":ConfigMap") && name.endsWith(`-${configMap}`));
+    return valueAt(found?.outputs, ["data", key]);
+}
+
+function inRelease(parts: NetworkPart[], ...path: string[]): unknown {
+    return valueAt(parts.find(isRelease)?.outputs, ["values", ...path]);
 }
 
 /** The names of DaemonSets differ between versions and distributions, but they contain that of the add-on. */
-function addonsIn(parts: NetworkPart[]): Replaced[] {
-    const agents = daemonSetsOf(parts);
-    const known = networkAddonNames.filter(
+function agentsIn(parts: NetworkPart[]): string[] {
+    return [...networkAddonNames, ...otherAgents].filter(
         (addon) =>
-            agents.some((name) => name.includes(addon)) ||
+            namesOf(parts, "DaemonSet").some((name) => name.includes(addon)) ||
             (addon === "calico" && parts.some(isCalicoOperator)) ||
             (addon === "cilium" && parts.some(isRelease)),
     );
-    return known.length === 0 && agents.length > 0 ? ["manifest"] : known;
 }
 
-function daemonSetsOf(parts: NetworkPart[]): string[] {
-    return parts.filter(({ type }) => type.endsWith(":DaemonSet")).map(({ name }) => name);
+function namesOf(parts: NetworkPart[], kind: string): string[] {
+    return parts.filter(({ type }) => type.endsWith(`:${kind}`)).map(({ name }) => name);
 }
 
 function isCalicoOperator({ type, name }: NetworkPart): boolean {
@@ -135,7 +217,7 @@ function isCalicoOperator({ type, name }: NetworkPart): boolean {
 }
 
 function isRelease({ type }: NetworkPart): boolean {
-    return type === "kubernetes:helm.sh/v3:Release";
+    return type === releaseType;
 }
 
 function refuse(words: string): never {

@@ -283,10 +283,6 @@ export class KubeadmCluster extends pulumi.ComponentResource {
                 plan,
                 manifest,
                 manifests,
-                presentNetwork: checked.then(
-                    ({ network }) => network,
-                    () => [],
-                ),
                 kubeconfig: this.kubeconfig,
                 wholeCluster,
                 initialized,

@@ -2,7 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import type { ClusterConfig } from "../../config/schema/cluster";
 import type { KubernetesObject } from "../addons/manifest";
-import { checkNetworkChange, type NetworkPart } from "../addons/networkChange";
+import { checkNetworkChange } from "../addons/networkChange";
 import { checkPodRanges } from "../addons/podRanges";
 import { lastResourceOutputs, type ResourceOutputs } from "../pulumi/lastOutputs";
 import { resolved } from "../pulumi/resolved";
@@ -10,8 +10,8 @@ import { type ClusterRecord, checkedRecord } from "./clusterRecord";
 import { refuseFailingJoins } from "./failingJoins";
 import type { FirstMaster } from "./firstMaster";
 import { migrationWarnings, type RunnerName, refuseRunnerMismatch } from "./runnerChoice";
-import { networkInState, stepsInState } from "./stepsInState";
-import { adviceForNewCluster, isInitialized, summary } from "./summary";
+import { hasHadCluster, networkInState, stepsInState } from "./stepsInState";
+import { adviceForNewCluster, summary } from "./summary";
 
 export interface StateCheckArgs {
     name: string;
@@ -32,7 +32,7 @@ export interface StateCheckArgs {
 export async function checkState(
     cluster: pulumi.Resource,
     { name, config, plan, networkObjects, runnerName, init, resources }: StateCheckArgs,
-): Promise<{ state: ResourceOutputs; record: ClusterRecord; network: NetworkPart[] }> {
+): Promise<{ state: ResourceOutputs; record: ClusterRecord }> {
     const state = await lastResourceOutputs().catch(({ message }: Error): undefined => {
         const words =
             "The state cannot be read, so only the hosts guard against replaced keys and a change of the runner";
@@ -40,7 +40,7 @@ export async function checkState(
     });
     const record = await checkedRecord(cluster, resources, plan, state ?? {});
     if (!state) {
-        return { state: {}, record, network: [] };
+        return { state: {}, record };
     }
     const id = await resolved(init.id.result);
     const steps = stepsInState(state, name, id);
@@ -50,7 +50,7 @@ export async function checkState(
     const hasNodes = steps.some((step) => step.name.endsWith("-join"));
     for (const warning of [
         ...checkNetworkChange(plan, networkObjects, network, hasNodes),
-        ...checkPodRanges(plan, networkObjects, !isInitialized(steps)),
+        ...checkPodRanges(plan, networkObjects, !hasHadCluster(state, name, id)),
         ...migrationWarnings(runnerName, plan, steps),
     ]) {
         pulumi.log.warn(warning, cluster);
@@ -59,5 +59,5 @@ export async function checkState(
     for (const advice of adviceForNewCluster(config, steps)) {
         pulumi.log.info(advice, cluster);
     }
-    return { state, record, network };
+    return { state, record };
 }

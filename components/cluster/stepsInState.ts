@@ -2,6 +2,7 @@ import type { NetworkPart } from "../addons/networkChange";
 import { clusterType } from "../pulumi/clusterTypes";
 import type { ResourceOutputs } from "../pulumi/lastOutputs";
 import { stepTypes } from "../pulumi/pluginTypes";
+import { isInitialized } from "./summary";
 
 export interface StepInState {
     /** Without the cluster's name: "m1-join". */
@@ -25,11 +26,33 @@ export function networkInState(state: ResourceOutputs, cluster: string, id: stri
 }
 
 /**
+ * Checks whether the cluster has ever run. `recover` drops its steps, and a refused first run leaves its id and its keys.
+ * But its component gets outputs only from a run that has passed the checks, and keeps them.
+ */
+export function hasHadCluster(state: ResourceOutputs, cluster: string, id: string | undefined): boolean {
+    const { all, own } = clustersInState(state, cluster, id);
+    const { outputs = {} } = all.find(({ type, name }) => type === clusterType && name === own) ?? {};
+    return Object.keys(outputs).length > 0 || isInitialized(stepsInState(state, cluster, id));
+}
+
+/**
  * The resources of one cluster in the state. The engine does not return parents, so names decide: a resource belongs to the cluster with the
  * longest name that fits.
- * @param id finds the cluster if this run renames it
  */
 function resourcesInState(state: ResourceOutputs, cluster: string, id: string | undefined) {
+    const { all, own } = clustersInState(state, cluster, id);
+    const longer = all.filter(({ type, name }) => type === clusterType && name.length > own.length);
+    return all
+        .filter(({ name }) => name.startsWith(`${own}-`))
+        .filter(({ name }) => !longer.some((other) => name.startsWith(`${other.name}-`)))
+        .map((resource) => ({ ...resource, name: resource.name.slice(own.length + 1) }));
+}
+
+/**
+ * The resources of all clusters, and the name that this one has in the state.
+ * @param id finds the cluster if this run renames it
+ */
+function clustersInState(state: ResourceOutputs, cluster: string, id: string | undefined) {
     const all = Object.entries(state).flatMap(([urn, resource]) => {
         const [, , path, ...name] = urn.split("::");
         const types = path.split("$");
@@ -38,9 +61,5 @@ function resourcesInState(state: ResourceOutputs, cluster: string, id: string | 
     });
     const own =
         all.find(({ outputs }) => id !== undefined && outputs?.result === id)?.name.replace(/-id$/, "") ?? cluster;
-    const longer = all.filter(({ type, name }) => type === clusterType && name.length > own.length);
-    return all
-        .filter(({ name }) => name.startsWith(`${own}-`))
-        .filter(({ name }) => !longer.some((other) => name.startsWith(`${other.name}-`)))
-        .map((resource) => ({ ...resource, name: resource.name.slice(own.length + 1) }));
+    return { all, own };
 }

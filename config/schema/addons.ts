@@ -20,7 +20,9 @@ export const addon = z
         version: oneWord
             .meta({ examples: ["3.13.1"] })
             .optional()
-            .describe("Version of the chart. Required with `repository` and with oci://."),
+            .describe(
+                "Exact version of the chart. Required with `repository`, and with an oci:// URL without a tag or digest.",
+            ),
         namespace: helmName
             .meta({ examples: ["flux-system"] })
             .optional()

@@ -23,7 +23,7 @@ const marked: Record<ChangeMark, string[]> = {
         ...below(members, "hostKey", "ssh", "lost"),
         ...below(nodes, "labels", "drained", "kubeadm.patches"),
         ...below(["etcd"], "version", "extraArgs", "certificates", "endpoints", "caFile", "certificateFile"),
-        ...below(["network"], "cni", "cniValues", "cniSource", "replaceCni"),
+        ...below(["network"], "cni", "cniValues", "cniEnv", "cniSource", "removeCni"),
         ...below(["addons[]"], "name", "chart", "repository", "version", "namespace", "values", "manifest"),
         "drain",
         "upgrade",

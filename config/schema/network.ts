@@ -27,21 +27,24 @@ export const network = z.strictObject({
     cni: cni
         .default("flannel")
         .describe(
-            "Network add-on: `flannel`, `calico`, `cilium`, `none`, or `{ manifest: file or URL }`. Another one needs `replaceCni`.",
+            "Network add-on: `flannel`, `calico`, `cilium`, `none`, or `{ manifest: file or URL }`. Another one needs `removeCni`.",
         ),
     cniValues: chartValues
         .meta({ examples: [{ MTU: 1400 }] })
         .optional()
-        .describe(
-            "Values of Cilium's chart, or environment variables of Calico's calico-node. They may contain secrets.",
-        ),
+        .describe("Values of Cilium's Helm chart. They may contain secrets."),
+    cniEnv: z
+        .record(z.string(), z.unknown())
+        .meta({ examples: [{ FELIX_LOGSEVERITYSCREEN: "Warning" }] })
+        .optional()
+        .describe("Environment variables of Calico's calico-node. They may contain secrets."),
     cniSource: filePath
         .meta({ examples: ["./cilium-1.20.0.tgz"] })
         .optional()
         .describe(
             "Path or URL of Cilium's chart or Calico's manifest. Default: its makers' site, and the version that this program pins.",
         ),
-    replaceCni: z
+    removeCni: z
         .enum(["flannel", "calico", "cilium", "manifest"])
         .optional()
         .describe(

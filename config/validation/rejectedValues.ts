@@ -10,6 +10,7 @@ import { withBooleanWords } from "./booleanWords";
 import type { Mistake } from "./configError";
 import { sayIssue } from "./issueMessages";
 import { kubeletConflicts } from "./kubeletConflicts";
+import { lacksKubeProxy } from "./lacksKubeProxy";
 import { schemaMistakes } from "./schemaIssues";
 import { sayPath } from "./settingPath";
 
@@ -56,10 +57,7 @@ function ofKubeProxy({ kubeadm }: CompleteClusterConfig): Mistake[] {
     const root = "cluster.kubeadm.kubeProxyConfiguration";
     const settings = withBooleanWords(kubeadm.kubeProxyConfiguration, kubeProxyFields, kubernetesScalar);
     const unreadable = refusedBy(kubeProxyFields, root, settings);
-    const isUnused =
-        kubeadm.clusterConfiguration.proxy?.disabled ||
-        kubeadm.initConfiguration.skipPhases?.some((phase) => ["addon", "addon/kube-proxy"].includes(phase));
-    return unreadable.length > 0 || isUnused ? unreadable : refusedBy(kubeProxyValues, root, settings);
+    return unreadable.length > 0 || lacksKubeProxy(kubeadm) ? unreadable : refusedBy(kubeProxyValues, root, settings);
 }
 
 /** kubeadm has feature gates of its own, and refuses all others. Source: kubeadm, ValidateFeatureGates */

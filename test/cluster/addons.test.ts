@@ -55,14 +55,14 @@ describe("add-ons @long", function () {
         cluster.stack.configure({ cluster: config({ network: { cni: "none" } }) });
         const { status, output } = cluster.stack.up();
         assert.notEqual(status, 0);
-        assert.match(output, /removes flannel from the running cluster.*network\.replaceCni: flannel/);
+        assert.match(output, /removes flannel from the running cluster.*network\.removeCni: flannel/);
         cluster.kubectl("--namespace=kube-flannel", "get", "daemonset/kube-flannel-ds");
         assert.equal(greeting("words"), "welcome");
     });
 
     it("follow their files and values, and are removed when they leave the list", () => {
         appendFileSync(join(addons.greeting.chart, "templates/greeting.yaml"), "  more: words\n");
-        const network = { cni: "none", replaceCni: "flannel" } as const;
+        const network = { cni: "none", removeCni: "flannel" } as const;
         cluster.stack.configure({ cluster: config({ addons: [addons.greeting, addons.kinds], network }) });
         cluster.stack.upOrThrow();
         assert.deepEqual([greeting("words"), greeting("more")], ["hello", "words"]);

@@ -1,6 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { ClusterConfig } from "../../../config/schema/cluster";
+import { calicoLike } from "../addonFiles";
 import { testCa } from "../pki/testCa";
 import { externalCa, hostKey, pairCluster, smallCluster } from "./examples";
 
@@ -69,6 +70,7 @@ export function settingChanges(folder: string): Map<string, SettingChange> {
     const manifest = file("cni.yaml", "{ apiVersion: v1, kind: Namespace, metadata: { name: cni } }");
     const chart = { name: "web", chart: "web", repository: "https://example.com/charts", version: "1.0.0" };
     const ofChart = { name: "other", chart: "other", repository: "https://example.org", version: "2.0.0" };
+    const calico = file("calico.yaml", calicoLike("vxlan"));
     const otherManifest = file("other.yaml", "{ apiVersion: v1, kind: Namespace, metadata: { name: other } }");
     return new Map([
         ...changes(
@@ -76,9 +78,10 @@ export function settingChanges(folder: string): Map<string, SettingChange> {
             below("network", {
                 cniValues: { MTU: 1400 },
                 cniSource: "oci://example.com/cilium",
-                replaceCni: "flannel",
+                removeCni: "flannel",
             }),
         ),
+        ...changes({ "network.cni": "calico", "network.cniSource": calico }, { "network.cniEnv": { MTU: 1400 } }),
         ...changes({ addons: [chart] }, below("addons[]", { ...ofChart, namespace: "web", values: { replicas: 2 } })),
         ...changes({ addons: [{ name: "web", manifest }] }, { "addons[].manifest": otherManifest }),
         ...changes({}, { ...below("ssh", login), "network.cni": { manifest } }),

@@ -25,6 +25,12 @@ const cluster = (changes: Partial<ClusterConfig>): ClusterConfig => ({
     ...changes,
 });
 
+/** The paths of the mistakes. */
+function refused(changes: Partial<ClusterConfig>): string[] {
+    const checked = check(cluster(changes), undefined);
+    return "mistakes" in checked ? checked.mistakes.map(({ path }) => path) : [];
+}
+
 describe("add-ons", () => {
     const write = userFiles();
     const remote = { name: "remote", chart: "web", repository: "https://example.com/charts", version: "1.2.3" };
@@ -52,6 +58,12 @@ describe("add-ons", () => {
             [name, namespace, chart, version, repositoryOpts],
             ["remote", "kube-system", "web", "1.2.3", { repo: remote.repository }],
         );
+    });
+
+    it("come after Cilium's release", async () => {
+        const resources = await register(["c", cluster({ network: { cni: "cilium" }, workers: [], addons: [remote] })]);
+        assert.equal(named(resources, "network").inputs.chart, "cilium");
+        assert.ok(named(resources, "listed-remote").dependencies.some((urn) => urn.endsWith("::c-addons-network")));
     });
 
     it("change when a file of a local chart changes", async () => {
@@ -94,12 +106,68 @@ describe("add-ons", () => {
             [{ addons: [{ ...remote, name: "cilium" }], network: { cni: "cilium" } }, "addons[0].name"],
             [{ network: { cniValues: {} } }, "network.cniValues"],
             [{ network: { cni: "cilium", cniSource: "cilium.tgz" } }, "network.cniSource"],
-            [{ network: { cni: "calico", cniValues: { installation: {} } } }, "network.cniValues.installation"],
+            [{ network: { cni: "calico", cniEnv: { installation: {} } } }, "network.cniEnv.installation"],
+            [{ network: { cni: "calico", cniValues: { MTU: 1400 } } }, "network.cniValues"],
+            [{ network: { cni: "cilium", cniEnv: { MTU: 1400 } } }, "network.cniEnv"],
         ];
         for (const [changes, path] of cases) {
-            const checked = check(cluster(changes), undefined);
-            assert.deepEqual("mistakes" in checked && checked.mistakes.map((one) => one.path), [`cluster.${path}`]);
+            assert.deepEqual(refused(changes), [`cluster.${path}`]);
         }
+    });
+
+    it("need an exact version, as a setting, a tag or a digest", () => {
+        const chart = "oci://example.com:5000/a";
+        const digest = `@sha256:${"0".repeat(64)}`;
+        for (const version of ["*", "^3", "3", "3.1", "3.1.x", ">=3.1.0", "3.1.0||4.0.0"]) {
+            assert.deepEqual(refused({ addons: [{ ...remote, version }] }), ["cluster.addons[0].version"], version);
+            assert.deepEqual(refused({ addons: [{ name: "a", chart, version }] }), ["cluster.addons[0].version"]);
+        }
+        for (const version of ["1.2.3", "v1.2.3", "1.2.3-rc.1+build.5"]) {
+            assert.deepEqual(
+                refused({
+                    addons: [
+                        { ...remote, version },
+                        { name: "a", chart, version },
+                    ],
+                }),
+                [],
+            );
+        }
+        for (const end of [":1.2.3", digest, `:1.2.3${digest}`]) {
+            assert.deepEqual(refused({ addons: [{ name: "a", chart: chart + end }] }), [], end);
+            assert.deepEqual(refused({ addons: [{ name: "a", chart: chart + end, version: "1.2.3" }] }), [], end);
+        }
+        for (const end of [":latest", ":1.2", "@sha256:0"]) {
+            assert.deepEqual(refused({ addons: [{ name: "a", chart: chart + end }] }), ["cluster.addons[0].chart"]);
+            const network = { cni: "cilium", cniSource: chart + end } as const;
+            assert.deepEqual(refused({ network }), ["cluster.network.cniSource"]);
+        }
+        const twice = { name: "a", chart: `${chart}:1.2.3`, version: "1.2.4" };
+        assert.deepEqual(refused({ addons: [twice] }), ["cluster.addons[0].version"]);
+    });
+
+    it("refuse Calico without kube-proxy", () => {
+        const network = { cni: "calico" } as const;
+        assert.deepEqual(refused({ network }), []);
+        for (const kubeadm of [
+            { clusterConfiguration: { proxy: { disabled: true } } },
+            { initConfiguration: { skipPhases: ["addon/kube-proxy"] } },
+        ]) {
+            assert.deepEqual(refused({ network, kubeadm }), ["cluster.network.cni"]);
+        }
+    });
+
+    it("take single values as secrets, and say so if all values are one", async () => {
+        const addons = [{ ...remote, values: pulumi.secret({ password: "first" }) as never }];
+        await assert.rejects(knownAddresses(cluster({ addons })), /values: is a secret; only single values in it/);
+        const { known } = await knownAddresses(cluster({ network: { cniEnv: { TOKEN: pulumi.secret("second") } } }));
+        assert.ok(pulumi.Output.isInstance(known.network?.cniEnv?.TOKEN));
+    });
+
+    it("keep Cilium from renaming the CNI files of other programs", () => {
+        const cniOf = (cniValues = {}) =>
+            cilium(planCluster(cluster({ network: { cni: "cilium", cniValues } }))).values.cni;
+        assert.deepEqual([cniOf(), cniOf({ cni: { exclusive: true } })], [{ exclusive: false }, { exclusive: true }]);
     });
 
     it("get nodes that wait for a cloud controller with cloudProvider: external", () => {
@@ -111,7 +179,7 @@ describe("add-ons", () => {
 
     it("give Calico the pod network, the Node's address and the user's values", () => {
         const cniSource = write(calicoLike("vxlan", { CALICO_IPV4POOL_VXLAN: "CrossSubnet", MTU: "0" }), "calico.yaml");
-        const network = { cni: "calico", cniSource, podSubnet: "10.32.0.0/16", cniValues: { MTU: 1400 } } as const;
+        const network = { cni: "calico", cniSource, podSubnet: "10.32.0.0/16", cniEnv: { MTU: 1400 } } as const;
         assert.deepEqual(networkManifest(planCluster(cluster({ network })))?.objects.flatMap(containersOf)[0].env, [
             { name: "CALICO_IPV4POOL_CIDR", value: "10.32.0.0/16" },
             { name: "IP_AUTODETECTION_METHOD", value: "kubernetes-internal-ip" },

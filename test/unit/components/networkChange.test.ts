@@ -1,10 +1,12 @@
 import { strict as assert } from "node:assert";
+import * as pulumi from "@pulumi/pulumi";
+import { withoutCluster } from "../../../cli/recover/withoutNodes";
 import { flannel } from "../../../components/addons/flannel";
 import { type KubernetesObject, nameOf } from "../../../components/addons/manifest";
-import { checkNetworkChange, leftToHelm } from "../../../components/addons/networkChange";
+import { checkNetworkChange } from "../../../components/addons/networkChange";
 import { networkManifest } from "../../../components/addons/networkManifest";
 import { checkPodRanges } from "../../../components/addons/podRanges";
-import { networkInState } from "../../../components/cluster/stepsInState";
+import { hasHadCluster, networkInState } from "../../../components/cluster/stepsInState";
 import { planCluster } from "../../../config/clusterPlan";
 import type { ClusterConfig } from "../../../config/schema/cluster";
 import { calicoLike } from "../../support/addonFiles";
@@ -27,13 +29,20 @@ const ciliumWith = (data: object) => [object("DaemonSet", "cilium"), object("Con
 const ofFlannel = flannelWith("10.244.0.0/16");
 const ofOperator = [object("Deployment", "tigera-operator")];
 const ofRouter = [object("DaemonSet", "kube-router")];
+const daemonSets = (...names: string[]) => names.map((name) => object("DaemonSet", name));
+const ciliumValues = (cniValues: Record<string, unknown>): Network => ({ cni: "cilium", cniValues });
 const addons = "urn:pulumi:s::p::kubeadm:index:KubeadmCluster$kubeadm:index:Addons";
 
 /** The network in a state, under the names that all versions have given its resources. */
 function inState(objects: KubernetesObject[] | "release") {
     const entries =
         objects === "release"
-            ? [[`${addons}$kubernetes:helm.sh/v3:Release::c-addons-network`, {}]]
+            ? [
+                  [
+                      `${addons}$kubernetes:helm.sh/v3:Release::c-addons-network`,
+                      { outputs: { values: { ipam: { mode: "kubernetes" } } } },
+                  ],
+              ]
             : objects.map((outputs) => [
                   `${addons}$kubeadm:index:Manifest$kubernetes:apps/v1:${outputs.kind}::c-addons-network-${nameOf(outputs)}`,
                   { outputs },
@@ -59,7 +68,7 @@ describe("the network add-on", () => {
     const change = (present: Parameters<typeof inState>[0], network: Network) =>
         checkNetworkChange(...planned(network), inState(present), true);
 
-    const changes: [string, Parameters<typeof inState>[0], () => Network, NonNullable<Network>["replaceCni"]][] = [
+    const changes: [string, Parameters<typeof inState>[0], () => Network, NonNullable<Network>["removeCni"]][] = [
         ["flannel to none", ofFlannel, () => ({ cni: "none" }), "flannel"],
         ["flannel to Cilium", ofFlannel, () => ({ cni: "cilium" }), "flannel"],
         ["flannel to Calico's manifest", ofFlannel, () => manifest(calicoWith("bird")), "flannel"],
@@ -70,22 +79,45 @@ describe("the network add-on", () => {
         ["a half-done change to Calico", [...ofFlannel, ...calicoWith("vxlan")], calico, "flannel"],
         ["Calico with BGP to VXLAN", calicoWith("bird"), calico, "calico"],
         ["Calico's operator to its plain manifest", ofOperator, calico, "calico"],
+        ["Calico with VXLAN to a manifest with BGP", calicoWith("vxlan"), () => manifest(calicoWith("bird")), "calico"],
+        ["Calico's operator to a manifest without it", ofOperator, () => manifest(calicoWith("vxlan")), "calico"],
+        ["Calico's plain manifest to its operator", calicoWith("vxlan"), () => manifest(ofOperator), "calico"],
         [
-            "Cilium's own pool to the nodes' networks",
-            ciliumWith({ ipam: "cluster-pool" }),
-            () => ({ cni: "cilium" }),
+            "kube-router to Weave, beside Multus",
+            daemonSets("kube-multus-ds", "kube-router"),
+            () => manifest(daemonSets("kube-multus-ds", "weave-net")),
+            "manifest",
+        ],
+        [
+            "an unknown agent to Weave, beside Multus",
+            daemonSets("kube-multus-ds", "own"),
+            () => manifest(daemonSets("kube-multus-ds", "weave-net")),
+            "manifest",
+        ],
+        ["an unknown agent to none", daemonSets("own"), () => ({ cni: "none" }), "manifest"],
+        [
+            "Cilium's release to another ipam.mode",
+            "release",
+            () => ciliumValues({ ipam: { mode: "cluster-pool" } }),
+            "cilium",
+        ],
+        ["Cilium's release to native routing", "release", () => ciliumValues({ routingMode: "native" }), "cilium"],
+        [
+            "Cilium's manifest to native routing",
+            ciliumWith({ "routing-mode": "tunnel" }),
+            () => manifest(ciliumWith({ "routing-mode": "native" })),
             "cilium",
         ],
     ];
-    for (const [name, present, wanted, replaceCni] of changes) {
+    for (const [name, present, wanted, removeCni] of changes) {
         it(`changes from ${name} only if that is confirmed`, () => {
-            const refusal = new RegExp(`would lose their network.*network.replaceCni: ${replaceCni} `);
+            const refusal = new RegExp(`would lose their network.*network.removeCni: ${removeCni} `);
             assert.throws(() => change(present, wanted()), refusal);
             assert.throws(
-                () => change(present, { ...wanted(), replaceCni: replaceCni === "cilium" ? "calico" : "cilium" }),
+                () => change(present, { ...wanted(), removeCni: removeCni === "cilium" ? "calico" : "cilium" }),
                 refusal,
             );
-            assert.match(change(present, { ...wanted(), replaceCni }).join(), /until you restart their nodes/);
+            assert.match(change(present, { ...wanted(), removeCni }).join(), /until you restart their nodes/);
         });
     }
 
@@ -96,9 +128,15 @@ describe("the network add-on", () => {
                 change([object("DaemonSet", "kube-flannel-ds-amd64")], {}),
                 change(ofFlannel, manifest(ofFlannel)),
                 change(calicoWith("vxlan"), calico()),
-                change(calicoWith("vxlan"), manifest(calicoWith("bird"))),
+                change(calicoWith("vxlan"), manifest(calicoWith("vxlan"))),
                 change(ofOperator, manifest(ofOperator)),
-                change(ciliumWith({ ipam: "kubernetes" }), { cni: "cilium" }),
+                change(
+                    [...ciliumWith({}), ...daemonSets("cilium-envoy")],
+                    manifest(ciliumWith({ ipam: "kubernetes" })),
+                ),
+                change("release", ciliumValues({ routingMode: "tunnel", MTU: 1400 })),
+                change(daemonSets("antrea-agent"), manifest(daemonSets("antrea-agent-v2"))),
+                change(daemonSets("own"), manifest(daemonSets("own"))),
                 change("release", { cni: "cilium" }),
                 change(ofRouter, manifest([...ofRouter, object("DaemonSet", "multus")])),
                 change([], { cni: "none" }),
@@ -107,30 +145,65 @@ describe("the network add-on", () => {
         );
     });
 
-    it("leaves the objects of Cilium's manifest to Helm, and does not take them back", () => {
-        const [plan] = planned({ cni: "cilium" });
-        const objects = inState(ciliumWith({}));
-        assert.deepEqual(leftToHelm(plan, objects), objects);
-        assert.deepEqual(
-            [...leftToHelm(plan, [...objects, ...inState("release")]), ...leftToHelm(plan, inState(ofFlannel))],
-            [],
+    it("never moves between Cilium's manifest and its release", () => {
+        for (const removeCni of [undefined, "cilium"] as const) {
+            assert.throws(
+                () => change(ciliumWith({ ipam: "kubernetes" }), { cni: "cilium", removeCni }),
+                /keep the manifest/,
+            );
+            assert.throws(() => change("release", { ...manifest(ciliumWith({})), removeCni }), /keep cilium/);
+        }
+    });
+
+    it("warns if it cannot tell whether the add-on changes", () => {
+        const unsure = (present: KubernetesObject[], wanted: KubernetesObject[]) =>
+            change(present, manifest(wanted)).join();
+        assert.match(
+            unsure(daemonSets("own", "helper"), daemonSets("other", "helper")),
+            /removes daemonset-kube-system-own\. If/,
         );
-        assert.throws(
-            () => change("release", { ...manifest(ciliumWith({})), replaceCni: "cilium" }),
-            /Helm would delete/,
+        assert.match(unsure(daemonSets("own"), daemonSets("own-v2")), /removes daemonset-kube-system-own\. If/);
+        assert.match(unsure([...ofFlannel, ...ofRouter], ofFlannel), /removes daemonset-kube-system-kube-router\. If/);
+        assert.match(
+            unsure([object("Deployment", "operator")], ofRouter),
+            /removes deployment-kube-system-operator\. If/,
         );
+        assert.match(
+            change("release", ciliumValues({ routingMode: pulumi.output("native") })).join(),
+            /may change Cilium's routing mode/,
+        );
+    });
+
+    it("belongs to no new cluster after all hosts were lost, but after a refused first run", () => {
+        const type = "kubeadm:index:KubeadmCluster";
+        const urn = `urn:pulumi:s::p::${type}::c`;
+        const below = (own: string, name: string) => ({
+            urn: `urn:pulumi:s::p::${type}$${own}::${name}`,
+            type: own,
+            parent: urn,
+        });
+        const id = { ...below("random:index/randomUuid:RandomUuid", "c-id"), outputs: { result: "the-id" } };
+        const found = below("kubeadm-ha:index:HostStep", "c-first-master-found");
+        const had = (resources: { urn: string }[], name = "c", clusterId = "the-id") =>
+            hasHadCluster(Object.fromEntries(resources.map((one) => [one.urn, one as object])), name, clusterId);
+        const resources = [{ urn, type, outputs: { endpoint: "192.0.2.10:6443" } }, id, found];
+        const recovered = JSON.parse(withoutCluster(JSON.stringify({ deployment: { resources } }), "c")).deployment
+            .resources;
+        assert.equal(recovered.length, 2);
+        assert.deepEqual([had(recovered), had(recovered, "renamed"), had([{ urn }, id, found])], [true, true, true]);
+        assert.deepEqual([had([]), had([{ urn }, id]), had(recovered, "other", "another-id")], [false, false, false]);
     });
 
     it("warns if it is added to a running cluster, or if a confirmation is left over", () => {
         assert.match(change([], {}).join(), /adds a pod network to a running cluster/);
         assert.deepEqual(checkNetworkChange(...planned({}), [], false), []);
-        assert.match(change(ofFlannel, { replaceCni: "calico" }).join(), /replaceCni has no effect/);
+        assert.match(change(ofFlannel, { removeCni: "calico" }).join(), /removeCni has no effect/);
     });
 
     const withRange: Record<string, (range: string) => Network> = {
         "flannel's manifest": (range) => manifest(flannelWith(range)),
         "Calico's manifest": (range) => manifest(calicoWith("bird", { CALICO_IPV4POOL_CIDR: range })),
-        "Calico's values": (range) => ({ ...calico(), cniValues: { CALICO_IPV4POOL_CIDR: range } }),
+        "Calico's values": (range) => ({ ...calico(), cniEnv: { CALICO_IPV4POOL_CIDR: range } }),
         "Calico's Installation": (cidr) =>
             manifest([object("Installation", "default", { spec: { calicoNetwork: { ipPools: [{ cidr }] } } })]),
         "Calico's IPPool": (cidr) => manifest([object("IPPool", "default", { spec: { cidr } })]),

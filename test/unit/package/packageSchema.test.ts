@@ -25,6 +25,7 @@ describe("schema of the Pulumi package", () => {
             .filter(([, property]) => JSON.stringify(property).includes("pulumi.json#/Any"))
             .map(([name]) => name);
         assert.deepEqual([...new Set(open)].sort(), [
+            "cniEnv",
             "cniValues",
             "containerd",
             "kubeProxyConfiguration",
