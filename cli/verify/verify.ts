@@ -65,7 +65,10 @@ export class Verifier {
         if (nodes.length > 0) {
             await this.withPods(nodes, async () => {
                 const listing = await this.started(nodes);
-                await this.probe(await this.listen(listing.pods), listing, hasDns);
+                const listening = await this.listen(listing.pods);
+                if (listening.length > 0) {
+                    await this.probe(listening, listing, hasDns);
+                }
             });
         }
         const results = [...this.results.values()];
