@@ -104,9 +104,14 @@ function lostPackets(nodes: NodeResult[], network?: PodNetwork): Blame[] {
 
 function lostLargePackets(nodes: NodeResult[]): Blame[] {
     const mtus = new Map(nodes.map(({ name, mtu }) => [name, mtu ?? Number.NaN]));
-    const isNarrow = (name: string, paths: Path[]): boolean =>
-        paths.every((path) => (mtus.get(name) as number) < (mtus.get(otherEnd(name, path)) as number));
-    return faultyNodes(nodes, "small", isNarrow).map(([name, paths]) => {
+    const all = [...mtus.values()];
+    const usual = [...new Set(all)].find((mtu) => all.filter((one) => one === mtu).length > all.length / 2);
+    // Without a majority, the smaller MTU is the suspect.
+    const isOdd = (name: string, paths: Path[]): boolean =>
+        usual
+            ? (mtus.get(name) || usual) !== usual
+            : paths.every((path) => (mtus.get(name) as number) < (mtus.get(otherEnd(name, path)) as number));
+    return faultyNodes(nodes, "small", isOdd).map(([name, paths]) => {
         const [{ full, largest }] = paths;
         const between = name ? `its pod and the pods on ${othersOf(name, paths)}` : "pods on different nodes";
         if (largest === 0) {
@@ -114,12 +119,13 @@ function lostLargePackets(nodes: NodeResult[]): Blame[] {
             return [name, red(`TCP passes between ${between}, but UDP does not`, cause)];
         }
         const other = name && otherEnd(name, paths[0]);
+        const others = usual ? `most nodes have ${usual}` : `that of ${other} has ${mtus.get(other)}`;
         return [
             name,
             red(`packets of ${full} bytes are lost between ${between}; ${largest} bytes pass`, {
                 words:
-                    name && isNarrow(name, paths)
-                        ? `its network interface has an MTU of ${mtus.get(name)}, and that of ${other} has ${mtus.get(other)}`
+                    name && isOdd(name, paths)
+                        ? `its network interface has an MTU of ${mtus.get(name)}, and ${others}`
                         : "the pods' MTU is too large for the network between the nodes",
                 advice: "give all nodes the same MTU, one that the network supports; then restart the network add-on and the pods",
             }),

@@ -14,6 +14,15 @@ export interface RunObjects {
 export const serviceName = (run: string): string => `kubeadm-ha-verify-${run}`;
 
 /**
+ * The nodes whose pods the Service selects. Few, because each node gets rules for each of them. Spread over the list,
+ * because neighbours tend to fail together.
+ */
+export function backEndsOf(nodes: string[]): string[] {
+    const count = Math.min(5, nodes.length);
+    return Array.from({ length: count }, (_, index) => nodes[Math.floor((index * nodes.length) / count)]);
+}
+
+/**
  * The objects of one run, for the namespace kube-system. A namespace of their own could not be deleted while an aggregated
  * API is down, which is usual if the pod network is.
  * @param lifetime seconds after which kubelet stops the pods, if nobody removes them
@@ -21,6 +30,8 @@ export const serviceName = (run: string): string => `kubeadm-ha-verify-${run}`;
 export function objectsOf(run: string, nodes: string[], families: Family[], lifetime: number): RunObjects {
     const name = serviceName(run);
     const labels = { [label]: run };
+    const selector = { ...labels, [`${label}-back-end`]: "true" };
+    const backEnds = backEndsOf(nodes);
     // `kubectl drain` refuses pods without a controller.
     const ownerReferences = [{ apiVersion: "v1", kind: "Service", name, uid: "@OWNER@", controller: true }];
     const policy = {
@@ -33,7 +44,11 @@ export function objectsOf(run: string, nodes: string[], families: Family[], life
     const pods = nodes.map((nodeName, index) => ({
         apiVersion: "v1",
         kind: "Pod",
-        metadata: { name: `${name}-${index}`, labels, ownerReferences },
+        metadata: {
+            name: `${name}-${index}`,
+            labels: backEnds.includes(nodeName) ? selector : labels,
+            ownerReferences,
+        },
         spec: { nodeName, activeDeadlineSeconds: lifetime, ...podSpec },
     }));
     return {
@@ -42,7 +57,7 @@ export function objectsOf(run: string, nodes: string[], families: Family[], life
             kind: "Service",
             metadata: { name, labels },
             spec: {
-                selector: labels,
+                selector,
                 ports: [{ port }],
                 ipFamilies: families,
                 ipFamilyPolicy: families.length > 1 ? "RequireDualStack" : "SingleStack",

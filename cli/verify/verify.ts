@@ -8,7 +8,7 @@ import type { ClusterPlan } from "../../config/clusterPlan";
 import { type PodNetwork, podNetworkOf } from "../podNetwork";
 import { type Listing, listingOf, type TestPod } from "./listing";
 import { Masters } from "./masters";
-import { objectsOf, port, serviceName } from "./objects";
+import { backEndsOf, objectsOf, port, serviceName } from "./objects";
 import { familyOf, type ProbeResult, probesOf, resultsOf } from "./probes";
 import type { RunScript } from "./scripts";
 
@@ -68,6 +68,7 @@ export class Verifier {
                 const listening = await this.listen(listing.pods);
                 if (listening.length > 0) {
                     await this.probe(listening, listing, hasDns);
+                    this.excuseService(nodes);
                 }
             });
         }
@@ -209,6 +210,22 @@ export class Verifier {
             (this.results.get(node) as NodeResult).probes = probes.filter(
                 ({ kind, result }) => hasDns || kind !== "dns" || result === "ok",
             );
+        }
+    }
+
+    /** A node is not at fault for the Service if the few back ends on other nodes are all broken. Those are reported. */
+    private excuseService(nodes: string[]): void {
+        const backEnds = backEndsOf(nodes);
+        if (backEnds.length === nodes.length) {
+            return;
+        }
+        const working = backEnds.filter((name) =>
+            this.results.get(name)?.probes.some(({ kind, result }) => kind === "pod" && result !== "failed"),
+        );
+        for (const node of this.results.values()) {
+            if (working.every((name) => name === node.name)) {
+                node.probes = node.probes.filter(({ kind, result }) => kind !== "service" || result === "ok");
+            }
         }
     }
 

@@ -26,6 +26,8 @@ class Cluster {
         "proxy DaemonSet kube-system kube-proxy",
         "dns Deployment kube-system coredns",
     ];
+    /** Nodes whose pod the Service selects. */
+    backEnds: string[] = [];
     private withPods: string[] = [];
 
     constructor(readonly nodes: string[]) {}
@@ -61,11 +63,16 @@ class Cluster {
                     ...this.workloads.map((one) => `workload ${one} ${count} ${count}`.replaceAll(" ", "\t")),
                     "fact\tpod-network\tread",
                 ];
-            case "create":
+            case "create": {
+                const selector = Object.entries(JSON.parse(settings.SERVICE).spec.selector);
+                this.backEnds = JSON.parse(settings.OBJECTS)
+                    .items.filter(({ metadata }) => selector.every(([key, value]) => metadata.labels[key] === value))
+                    .flatMap(({ spec }) => spec.nodeName ?? []);
                 this.withPods = JSON.parse(settings.OBJECTS).items.flatMap(
                     ({ spec }: { spec: { nodeName?: string } }) => spec.nodeName ?? [],
                 );
                 return [];
+            }
             case "list":
                 return [
                     ...this.withPods.map(
@@ -147,6 +154,23 @@ describe("verify", () => {
         assert.deepEqual(await cluster.findings(), [
             "w1: packets of 1450 bytes are lost between its pod and the pods on m1; 1354 bytes pass. Likely cause: its network interface has an MTU of 1400, and that of m1 has 1500",
         ]);
+    });
+
+    it("names the node whose MTU is larger than that of most", async () => {
+        const cluster = sized(4);
+        cluster.mtus.w1 = 9000;
+        cluster.fault = (kind, from) => kind === "pod" && from === "w1" && "small\t1450\t8950";
+        assert.match((await cluster.findings()).join("\n"), /^w1: .* an MTU of 9000, and most nodes have 1500$/);
+    });
+
+    it("puts five pods behind the Service, and blames no other node if those are broken", async () => {
+        const cluster = sized(20);
+        cluster.fault = (kind, from) => kind === "service" && from === "w1" && lost;
+        assert.deepEqual(names(await cluster.findings()), ["w1"]);
+        assert.deepEqual(cluster.backEnds, ["m1", "w4", "w8", "w12", "w16"]);
+        cluster.withoutAddress = ["m1", "w4", "w8"];
+        cluster.fault = (kind, from, to) => (kind === "service" ? lost : cutOff("w12", "w16")(kind, from, to));
+        assert.deepEqual(names(await cluster.findings()).sort(), [...cluster.backEnds].sort());
     });
 
     it("reports a missing kube-proxy once, although DNS and the API server fail, too", async () => {
