@@ -1,4 +1,4 @@
-import type { HostAnswer, PodAnswer, WorkloadAnswer } from "../components/hostReport/hostAnswer";
+import type { HostAnswer, NodeAnswer, PodAnswer, WorkloadAnswer } from "../components/hostReport/hostAnswer";
 import type { ClusterPlan } from "../config/clusterPlan";
 import {
     addonOfAgent,
@@ -37,7 +37,7 @@ const startTime = 120_000;
 
 /** Judges what a master has listed (hosts/status/cluster.sh). */
 export function podNetworkOf(plan: ClusterPlan, answer: HostAnswer, now: number): PodNetwork {
-    const found = answer.workloads.filter(({ kind }) => kind === "DaemonSet").map(({ name }) => addonOfAgent(name));
+    const found = inUse(answer.workloads.filter(({ part }) => part === "addon")).map(({ name }) => addonOfAgent(name));
     const known = namedAddon(plan.network.cni) ?? found.find(Boolean);
     return {
         addon: addonOf(known, answer, now),
@@ -46,9 +46,15 @@ export function podNetworkOf(plan: ClusterPlan, answer: HostAnswer, now: number)
     };
 }
 
+/** A former add-on may be left with a selector that no node has. */
+function inUse(workloads: WorkloadAnswer[]): WorkloadAnswer[] {
+    const scheduled = workloads.filter(({ desired }) => desired > 0);
+    return scheduled.length > 0 ? scheduled : workloads;
+}
+
 function addonOf(known: NetworkAddonName | undefined, answer: HostAnswer, now: number): NetworkPart {
-    const agents = answer.workloads.filter(
-        ({ part, name }) => part === "addon" && (!known || addonOfAgent(name) === known),
+    const agents = inUse(
+        answer.workloads.filter(({ part, name }) => part === "addon" && (!known || addonOfAgent(name) === known)),
     );
     if (agents.length === 0) {
         return known
@@ -152,16 +158,31 @@ function onEveryNode(name: string, workloads: WorkloadAnswer[], answer: HostAnsw
     const covered = new Set(pods.map(({ node }) => node));
     const isEverywhere = workloads.some(({ ready }) => ready >= answer.nodes.length);
     const lacking = isEverywhere ? [] : answer.nodes.filter((node) => !covered.has(node.name));
-    const advice = `compare the Node's labels and taints with the DaemonSet: ${describe(workloads[0])}`;
     return {
         name,
         state: "installed",
         ...counts,
         problems: [
             ...failing.map((pod) => podProblem(name, pod, now)),
-            ...lacking.map((node) => ({ node: node.name, ...red(`has no pod of ${name}`, advice) })),
+            ...lacking.map((node) => ({ node: node.name, ...noPod(name, workloads[0], node) })),
         ],
     };
+}
+
+function noPod(name: string, workload: WorkloadAnswer, { taints }: NodeAnswer): Finding {
+    // Every DaemonSet tolerates these two: https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/#taints-and-tolerations
+    const evicting = taints.find(
+        (taint) => taint.endsWith(":NoExecute") && !/^node\.kubernetes\.io\/(not-ready|unreachable):/.test(taint),
+    );
+    return name === "flannel" && evicting
+        ? yellow(
+              `has no pod of flannel, which does not tolerate its taint ${evicting}`,
+              "if pods on this node need the pod network, use the effect NoSchedule",
+          )
+        : red(
+              `has no pod of ${name}`,
+              `compare the Node's labels and taints with the DaemonSet: ${describe(workload)}`,
+          );
 }
 
 function noReadyPod(name: string, workload: WorkloadAnswer, pods: PodAnswer[], now: number): Finding {

@@ -39,9 +39,14 @@ export function podNeedsOf({ facts }: HostReport, { network }: ClusterPlan): Fin
                 `accept those from and to ${network.podSubnet}: pods need that`,
             ]),
     ];
-    if (servers.length === 0 || servers.some((server) => ipaddr.parse(server).range() === "loopback")) {
+    const local = servers.filter((server) => ipaddr.parse(server).range() === "loopback");
+    if (servers.length === 0 || local.length > 0) {
+        const what =
+            local.length < servers.length
+                ? "a name server on loopback, so CoreDNS may forward queries to itself here, and stop"
+                : `${servers.length === 0 ? "no name server" : "only name servers on loopback"}, so CoreDNS would not run here`;
         found.push([
-            `${facts["resolv-conf"]} has ${servers.length === 0 ? "no name server" : "a name server on loopback"}, so CoreDNS would not run here`,
+            `${facts["resolv-conf"]} has ${what}`,
             "name a file with the network's name servers in kubeadm.kubeletConfiguration.resolvConf",
         ]);
     }
@@ -54,7 +59,7 @@ export function podNeedsOf({ facts }: HostReport, { network }: ClusterPlan): Fin
     return found.map(([words, advice]) => ({ level: "yellow", words, advice }));
 }
 
-/** A wider route through a gateway, such as a VPN's 10.0.0.0/8, says nothing about the addresses in use. */
+/** A wider route to a network that the host is not in, such as a VPN's 10.0.0.0/8, says nothing about the addresses in use. */
 function collides(route: string, subnet: string): boolean {
     const [network, kind] = route.split(",");
     return isWithin(network, subnet) || (kind === "attached" && isWithin(subnet, network));

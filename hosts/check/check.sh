@@ -85,7 +85,7 @@ check_leftovers() {
   files=$(files_in /etc/cni/net.d | paste -sd ' ')
   [ -z "$files" ] || finding yellow "there are networks of another container engine: $files" \
     "pods get the network whose file name sorts first${CNI_FILE:+, and that of the add-on is $CNI_FILE}; remove the files before the add-on's if nothing needs them"
-  links=$(find /sys/class/net -mindepth 1 -printf '%f\n' | { grep -xF "${ADDON_LINKS// /$'\n'}" || true; } | paste -sd ' ')
+  links=$(find /sys/class/net -mindepth 1 -printf '%f\n' | { grep -xE "${ADDON_LINKS// /|}|cali.*" || true; } | paste -sd ' ')
   [ -z "$links" ] || finding yellow "there are network interfaces of a former cluster: $links" "restart the host"
   ! grep -qs -- '--root-dir' /etc/default/kubelet /etc/sysconfig/kubelet \
     || finding red "/etc/default/kubelet sets --root-dir, but kubeadm-ha expects kubelet's data in /var/lib/kubelet" "remove the argument"

@@ -5,7 +5,7 @@
 tell_pod_facts() {
   local subnet
   command -v ip >/dev/null || return 0
-  fact routes "$(ip -4 route show | awk '$1 ~ /^[0-9]/ { print $1 (/ via / ? ",routed" : ",attached") }' | paste -sd ' ')"
+  fact routes "$(ip -4 route show | awk '$1 ~ /^[0-9]/ { print $1 (/ proto (kernel|dhcp) / && !/ via / ? ",attached" : ",routed") }' | paste -sd ' ')"
   fact unrouted "$(for subnet in $SERVICE_SUBNETS; do ip route get "${subnet%/*}" >/dev/null 2>&1 || echo "$subnet"; done | paste -sd ' ')"
   fact name-servers "$(awk '$1 == "nameserver" { print $2 }' "$(resolv_conf)" 2>/dev/null | paste -sd ' ')"
   fact resolv-conf "$(resolv_conf)"

@@ -4,7 +4,7 @@
 #   node NAME KUBELET-VERSION CORDONED LABELS TAINTS CONDITION…
 #   workload PART KIND NAMESPACE NAME DESIRED READY SELECTOR
 #                     PART is addon, proxy, dns or other. Any DaemonSet on the hosts' network that mounts /etc/cni/net.d is
-#                     a part of the add-on, whoever has installed it
+#                     a part of the add-on, whoever has installed it. So is the agent of flannel, Calico or Cilium
 #   pod NAMESPACE/WORKLOAD NAME NODE ready|unready|ending CREATED REASON
 #   fact KEY VALUE    dns-service, dns-endpoint, proxy-settings, cilium-replaces-proxy, cni-file, and pod-network: read or unread
 
@@ -18,9 +18,9 @@ ask_own_api_server() {
 # list_nodes SECONDS
 list_nodes() { ask_own_api_server "$1" get nodes --output "go-template-file=$templates/nodes.template"; }
 
-# tell_pod_network NUMBER-OF-NODES
+# tell_pod_network NUMBER-OF-NODES SECONDS: all its queries together may take that long.
 tell_pod_network() {
-  local lines
+  local lines deadline=$((SECONDS + $2))
   if lines=$(pod_network "$1"); then
     printf '%s\nfact\tpod-network\tread\n' "$lines"
   else
@@ -30,7 +30,7 @@ tell_pod_network() {
 
 pod_network() {
   local daemon_sets workloads namespace
-  daemon_sets=$(list_workloads daemonsets --all-namespaces) || return
+  daemon_sets=$(list_workloads daemonsets --all-namespaces | mark_agents) || return
   workloads=$daemon_sets$'\n'$(list_workloads deployments,services,endpointslices --namespace kube-system) || return
   echo "$workloads"
   while read -r namespace; do
@@ -41,7 +41,16 @@ pod_network() {
   printf 'fact\tcni-file\t%s\n' "$(find /etc/cni/net.d -maxdepth 1 -regex '.*\.\(conf\|conflist\|json\)' -printf '%f\n' | sort | head -n 1)"
 }
 
-list_workloads() { ask_own_api_server 8 get "$@" --output "go-template-file=$templates/workloads.template"; }
+# ask_in_time ARGUMENT…: runs kubectl until the deadline of tell_pod_network.
+ask_in_time() {
+  local left=$((deadline - SECONDS))
+  [ "$left" -gt 0 ] && ask_own_api_server "$left" "$@"
+}
+
+# The agents of config/networkAddons.ts may be set to mount another folder.
+mark_agents() { awk -F '\t' -v OFS='\t' '$5 ~ /^(kube-flannel-ds|calico-node|cilium)$/ { $2 = "addon" } 1'; }
+
+list_workloads() { ask_in_time get "$@" --output "go-template-file=$templates/workloads.template"; }
 
 # list_pods NUMBER-OF-NODES: lists the pods of those workloads on stdin that lack one. So a healthy cluster lists none.
 list_pods() {
@@ -49,14 +58,14 @@ list_pods() {
   while IFS=$'\t' read -r _ part kind namespace name desired ready selector; do
     [[ $part =~ ^(addon|proxy|dns)$ && $desired != 0 && -n $selector ]] || continue
     [[ $ready != "$desired" || ($part != dns && $ready != "$1") ]] || continue
-    ask_own_api_server 8 get pods --namespace "$namespace" --selector "${selector%,}" --field-selector status.phase!=Failed,status.phase!=Succeeded \
+    ask_in_time get pods --namespace "$namespace" --selector "${selector%,}" --field-selector status.phase!=Failed,status.phase!=Succeeded \
       --output "go-template-file=$templates/pods.template" | sed "s#^#pod\t$namespace/$name\t#" || return
   done
 }
 
 # Tells whether a cluster lacks kube-proxy on purpose. Source: https://docs.cilium.io/en/stable/network/kubernetes/kubeproxy-free/
 tell_proxy_settings() {
-  ask_own_api_server 8 get configmaps --namespace kube-system kube-proxy cilium-config --ignore-not-found --output 'go-template=
+  ask_in_time get configmaps --namespace kube-system kube-proxy cilium-config --ignore-not-found --output 'go-template=
     {{- range .items}}fact{{"\t"}}
       {{- if eq .metadata.name "kube-proxy"}}proxy-settings{{"\t"}}present
       {{- else}}cilium-replaces-proxy{{"\t"}}{{index .data "kube-proxy-replacement"}}{{end}}{{"\n"}}

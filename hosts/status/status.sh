@@ -116,10 +116,10 @@ tell_cluster() {
   api_server=$(status_of 127.0.0.1:6443)
   fact api-server "$api_server"
   fact endpoint "$(status_of "$ENDPOINT")"
-  # The whole answer of this host may take 15 s.
+  # After 45 s in all, this host counts as silent (components/hostReport/askHosts.ts). The queries below get 20 s of them.
   if nodes=$(list_nodes "$([ "$api_server" = 200 ] && echo 8 || echo 4)" 2>>"$STEP_LOG"); then
     echo "$nodes"
-    if [ -z "${ALONE:-}" ]; then tell_pod_network "$(wc -l <<<"$nodes")" 2>>"$STEP_LOG"; fi
+    if [ -z "${ALONE:-}" ]; then tell_pod_network "$(wc -l <<<"$nodes")" 12 2>>"$STEP_LOG"; fi
   elif [ "$api_server" = 200 ]; then
     (die "its API server is ready, but does not list the Nodes" "see 'crictl logs' of kube-apiserver on this host")
   fi

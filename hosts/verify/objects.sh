@@ -25,7 +25,7 @@ look() {
   local nodes
   nodes=$(list_nodes 15)
   echo "$nodes"
-  tell_pod_network "$(wc -l <<<"$nodes")"
+  tell_pod_network "$(wc -l <<<"$nodes")" 30
 }
 
 create() {

@@ -1,5 +1,6 @@
 import { strict as assert } from "node:assert";
 import { exitStatusOf, inOrder } from "../../../cli/findings";
+import { podNetworkOf } from "../../../cli/podNetwork";
 import { statusOf } from "../../../cli/status/clusterStatus";
 import { networkLine } from "../../../cli/status/inWords";
 import { pageOf } from "../../../cli/status/page";
@@ -72,6 +73,12 @@ describe("status of the pod network", () => {
             ],
             none,
         ],
+        ...["cilium", "antrea-agent"].map((name): (typeof cases)[number] => [
+            `${name} beside a flannel that selects no node`,
+            ["workload addon DaemonSet kube-flannel kube-flannel-ds 0 0", agent(name), proxy(), dns()],
+            [],
+            none,
+        ]),
         ["a network without a DaemonSet", ["fact cni-file 10-bridge.conf", proxy(), dns()], [], none],
         [
             "a stopped controller of the add-on",
@@ -146,6 +153,25 @@ describe("status of the pod network", () => {
             );
         });
     }
+
+    it("is yellow for a node whose taint evicts flannel", () => {
+        const lines = [
+            "node m1 v1    Ready",
+            "node w1 v1   a=b:NoExecute Ready",
+            "node w2 v1   node.kubernetes.io/not-ready:NoExecute",
+            flannel(1),
+            ...pods("kube-flannel/kube-flannel-ds", "m1"),
+        ];
+        const answer = parseAnswer(lines.join("\n").replaceAll(" ", "\t"));
+        const { problems } = podNetworkOf(planCluster(smallCluster()), answer, now).addon;
+        assert.deepEqual(
+            problems.map(({ level, node, words }) => `${level} ${node}: ${words}`),
+            [
+                "yellow w1: has no pod of flannel, which does not tolerate its taint a=b:NoExecute",
+                "red w2: has no pod of flannel",
+            ],
+        );
+    });
 
     it("is in the text, the page, the picture and the exit status", () => {
         const status = examined([flannel(), dns(2, 1)]);
