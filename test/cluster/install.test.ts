@@ -118,6 +118,8 @@ describe("install, init, pulumi up @long", function () {
 
     function assertHealthy(): void {
         cluster.kubectl("--namespace=kube-system", "rollout", "status", "deployment/coredns", "--timeout=180s");
+        cluster.kubectl("--namespace=kube-system", "rollout", "status", "daemonset/kube-proxy", "--timeout=180s");
+        cluster.kubectl("--namespace=kube-flannel", "rollout", "status", "daemonset/kube-flannel-ds", "--timeout=180s");
         const { status, output } = run("npx", "--offline", "kubeadm-ha", "status");
         assert.equal(status, 0, output);
         assert.match(output, /^m1 .*\bReady\b/m);

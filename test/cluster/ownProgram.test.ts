@@ -18,6 +18,8 @@ describe("commands for the user's own program with two clusters @long", function
         for (const master of ["m1", "m2"]) {
             await kubectl(master, "wait --for=condition=Ready nodes --all --timeout=180s");
             await kubectl(master, "--namespace=kube-system rollout status deployment/coredns --timeout=180s");
+            await kubectl(master, "--namespace=kube-system rollout status daemonset/kube-proxy --timeout=180s");
+            await kubectl(master, "--namespace=kube-flannel rollout status daemonset/kube-flannel-ds --timeout=180s");
         }
         south = await kubectl("m2", "get nodes --output=jsonpath={..uid}");
     });
