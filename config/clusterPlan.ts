@@ -52,6 +52,8 @@ export interface ClusterPlan extends Omit<CompleteClusterConfig, "containerd" | 
     etcdHosts: EtcdHostConfig[];
     /** Hosts that are marked lost or revoked; the other lists do not contain them. */
     lost: LostHostPlan[];
+    /** Index of each host in its list in the configuration, which has the lost ones, too. By name. */
+    indexes: Record<string, number>;
     /** What `ssh.configFile` says about each host, if it is set. */
     sshRoutes?: SshRoutes;
     /** Messages for the user about settings that are valid but may be unintended. */
@@ -106,6 +108,11 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string)
             ...lostAmong(config.workers, "worker", revoked),
             ...lostAmong(members, "etcd"),
         ],
+        indexes: Object.fromEntries(
+            [loadBalancers, members, config.workers, inUse].flatMap((hosts) =>
+                hosts.map(({ name }, index) => [name, index]),
+            ),
+        ),
         endpoint: endpointOf(config),
         warnings: [
             ...masterWarnings(masters.length, config.etcd),

@@ -29,20 +29,18 @@ export interface SshEndpoint {
 
 /** Returns the SSH endpoints of all hosts in a plan, by host name. A load balancer on a master has the master's settings. */
 export function sshEndpoints(plan: ClusterPlan): Map<string, SshEndpoint> {
-    const pathOfLoadBalancer = ({ master }: LoadBalancerConfig, index: number) => {
+    const pathIn = (list: string, name: string): string => `cluster.${list}[${plan.indexes[name]}]`;
+    const pathOfLoadBalancer = ({ name, master }: LoadBalancerConfig) => {
         if (master) {
-            return `cluster.masters[${plan.masters.findIndex(({ name }) => name === master)}]`;
+            return pathIn("masters", master);
         }
-        return plan.loadBalancer ? "cluster.loadBalancer" : `cluster.loadBalancers[${index}]`;
+        return plan.loadBalancer ? "cluster.loadBalancer" : pathIn("loadBalancers", name);
     };
     const placed: [string, NodeConfig | EtcdHostConfig | LoadBalancerConfig][] = [
-        ...plan.masters.map((host, index): [string, NodeConfig] => [`cluster.masters[${index}]`, host]),
-        ...plan.workers.map((host, index): [string, NodeConfig] => [`cluster.workers[${index}]`, host]),
-        ...plan.etcdHosts.map((host, index): [string, EtcdHostConfig] => [`cluster.etcd.hosts[${index}]`, host]),
-        ...plan.loadBalancers.map((host, index): [string, LoadBalancerConfig] => [
-            pathOfLoadBalancer(host, index),
-            host,
-        ]),
+        ...plan.masters.map((host): [string, NodeConfig] => [pathIn("masters", host.name), host]),
+        ...plan.workers.map((host): [string, NodeConfig] => [pathIn("workers", host.name), host]),
+        ...plan.etcdHosts.map((host): [string, EtcdHostConfig] => [pathIn("etcd.hosts", host.name), host]),
+        ...plan.loadBalancers.map((host): [string, LoadBalancerConfig] => [pathOfLoadBalancer(host), host]),
     ];
     return new Map(
         placed.map(([path, host]) => {
