@@ -1,6 +1,7 @@
 import { commandLine } from "../commandLine";
 import { complete, runStep } from "../hostSteps";
 import { snapshotKeyFile } from "../snapshotKeyFile";
+import { listSnapshots } from "../snapshots";
 import type { ClusterInState } from "../stack/clusterInState";
 import { table } from "../table";
 
@@ -20,14 +21,18 @@ export interface TestedRestore {
 }
 
 /**
- * Restores the newest snapshot in a temporary etcd on the host of the last member.
+ * Restores the newest snapshot in a temporary etcd on the host of the last member that has one.
  * @throws Error if it cannot be restored
  */
 export async function testRestore(
     { etcdHosts, snapshotKey }: ClusterInState,
     say: (words: string) => void,
 ): Promise<TestedRestore> {
-    const hosts = etcdHosts.slice(-1);
+    const { snapshots } = await listSnapshots(etcdHosts, say);
+    // A member that has just joined has none. Those in S3 have no host, and each member can fetch them.
+    const regular = snapshots.filter(({ name }) => /^\d/.test(name));
+    const having = etcdHosts.filter(({ name }) => regular.some(({ host = name }) => host === name));
+    const hosts = (having.length > 0 ? having : etcdHosts).slice(-1);
     const files = snapshotKeyFile(snapshotKey);
     const outcomes = await runStep({ hosts, step: "test-restore", files, say });
     complete(outcomes);
