@@ -84,7 +84,7 @@ function hostProblems(host: HostStatus, status: ClusterStatus, now: number): Fin
         ...(host.node ? networkProblems(status, host.name) : []),
         ...apiServerProblems(host, status),
         ...(etcd ? etcdProblems(etcd) : []),
-        ...(loadBalancer ? balancerProblems(loadBalancer) : []),
+        ...(loadBalancer ? balancerProblems(loadBalancer, status) : []),
         ...expiry("a certificate", certificatesEnd, notice.certificates, now, "run 'pulumi up'"),
         ...host.differences.map((difference) =>
             yellow(
@@ -193,13 +193,18 @@ function alarmProblem(alarm: string): Finding {
         : red(`its etcd member is unhealthy: ${alarm}`, "see its log: crictl logs");
 }
 
-function balancerProblems({ backends, down, forwards }: LoadBalancerStatus): Finding[] {
+function balancerProblems({ backends, down, forwards }: LoadBalancerStatus, { hosts }: ClusterStatus): Finding[] {
+    const haveNotJoined = down.every((backend) =>
+        hosts.some(({ address, membership }) => membership === "none" && backend.startsWith(`${address}:`)),
+    );
     return [
         ...(down.length > 0
             ? [
                   (down.length === backends.length ? red : yellow)(
                       `reaches no ready API server at ${down.join(", ")}`,
-                      "look at these masters, and at the firewalls between them and this host",
+                      haveNotJoined
+                          ? "run 'pulumi up': these masters have not joined"
+                          : "look at these masters, and at the firewalls between them and this host",
                   ),
               ]
             : []),

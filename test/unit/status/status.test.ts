@@ -53,6 +53,21 @@ describe("status of a cluster", () => {
         "fact\tbackends-down\tm3:6443",
     );
 
+    it("does not suspect a firewall if the load balancer misses only masters that have not joined", () => {
+        const [status] = examined({
+            lb: answer(
+                "fact\tforwards\t200",
+                "fact\tbackends\t192.0.2.11:6443 192.0.2.12:6443",
+                "fact\tbackends-down\t192.0.2.12:6443",
+            ),
+            m1: master(1),
+            m2: answer("fact\tmembership\tnone"),
+            m3: master(0),
+            w1: answer("fact\tmembership\tjoined"),
+        });
+        assert.match(problemsOf(status).get("lb")?.[0].advice ?? "", /^run 'pulumi up'/);
+    });
+
     it("shows hosts, and problems with what to do", () => {
         assertGolden(
             "status/small.txt",
