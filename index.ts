@@ -37,7 +37,7 @@ export = async () => {
         );
     }
     const next =
-        "pulumi stack output kubeconfig --show-secrets > kubeconfig; kubectl --kubeconfig kubeconfig get nodes";
+        "(umask 077; pulumi stack output kubeconfig --show-secrets > kubeconfig); kubectl --kubeconfig kubeconfig get nodes";
     return {
         clusterName,
         endpoint,
