@@ -11,7 +11,7 @@ describe("the lab's stack file after 'npm run pulumi'", function () {
     let checkout: string;
     before(() => {
         checkout = mkdtempSync(join(tmpdir(), "checkout-"));
-        for (const part of ["components", "config", "lab", "toolchain", "package.json", "Pulumi.dev.yaml"]) {
+        for (const part of ["components", "config", "lab", "cli", "toolchain", "package.json", "Pulumi.dev.yaml"]) {
             cpSync(join(projectFolder, part), join(checkout, part), { recursive: true });
         }
         symlinkSync(join(projectFolder, "node_modules"), join(checkout, "node_modules"));
