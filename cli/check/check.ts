@@ -1,16 +1,10 @@
-import { allScripts, lookWith } from "../../components/ssh/hostScripts";
+import { libraryScripts, lookWith } from "../../components/ssh/hostScripts";
 import { hostsAtOnce, runOnHosts } from "../../components/ssh/runOnHosts";
 import type { ClusterHosts } from "../stack/clusterHosts";
-import { looksOf } from "./looks";
+import { chosenPlaces, looksOf } from "./looks";
 import { type HostReport, reportOf } from "./report";
 
-const scripts = [
-    ...allScripts().filter((path) => path.startsWith("lib/")),
-    "check/check.sh",
-    "check/network.sh",
-    "check/pods.sh",
-    "check/listen.pl",
-];
+const scripts = [...libraryScripts(), "check/check.sh", "check/network.sh", "check/pods.sh", "check/listen.pl"];
 
 /**
  * Checks hosts, and changes nothing on them.
@@ -23,7 +17,7 @@ export async function check(
     say: (words: string) => void,
 ): Promise<HostReport[]> {
     const reports = new Map<string, HostReport>();
-    const groups = groupsOf(looksOf(plan, names));
+    const groups = groupsOf(chosenPlaces(plan, names));
     for (const [index, group] of groups.entries()) {
         if (groups.length > 1) {
             say(`Group ${index + 1} of ${groups.length} …`);

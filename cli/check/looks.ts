@@ -28,13 +28,8 @@ const neighbours = 8;
  * @throws Error if a name is not a host of the configuration
  */
 export function looksOf(plan: ClusterPlan, names: string[] = []): Look[] {
-    const all = placesOf(plan);
-    const known = all.map(({ name }) => name);
-    const unknown = names.filter((name) => !known.includes(name));
-    if (unknown.length > 0) {
-        throw new Error(`The configuration has no host named ${unknown.join(" or ")}. Its hosts: ${known.join(", ")}`);
-    }
-    const places = all.filter(({ name }) => names.length === 0 || names.includes(name));
+    const places = chosenPlaces(plan, names);
+    const pods = podSettings(plan);
     const visits = visitsOf(places, plan);
     return places.map(({ name, role, settings }) => {
         const own = visits.filter((visit) => visit.from === name);
@@ -44,8 +39,22 @@ export function looksOf(plan: ClusterPlan, names: string[] = []): Look[] {
             VISITS: own.map(({ port, to }) => `${port} ${to.address} ${to.name}`).join("\n"),
             VISITORS: visitors.map(({ port, from }) => `${port} ${from}`).join("\n"),
         });
-        return { name, role, settings: settings + network + (role === "load-balancer" ? "" : podSettings(plan)) };
+        return { name, role, settings: settings + network + (role === "load-balancer" ? "" : pods) };
     });
+}
+
+/**
+ * @param names empty: all hosts
+ * @throws Error if a name is not a host of the configuration
+ */
+export function chosenPlaces(plan: ClusterPlan, names: string[]): Place[] {
+    const all = placesOf(plan);
+    const known = all.map(({ name }) => name);
+    const unknown = names.filter((name) => !known.includes(name));
+    if (unknown.length > 0) {
+        throw new Error(`The configuration has no host named ${unknown.join(" or ")}. Its hosts: ${known.join(", ")}`);
+    }
+    return all.filter(({ name }) => names.length === 0 || names.includes(name));
 }
 
 function podSettings({ network, kubeadm }: ClusterPlan): string {

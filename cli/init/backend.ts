@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import type { SshSecrets } from "../../config/sshSecrets";
-import { pulumiSync } from "../stack/pulumiSync";
+import { pulumiOutput, pulumiSync } from "../stack/pulumiSync";
 import { type Project, projectName } from "./project";
 
 /** The Pulumi backend in which a project gets its stack. */
@@ -15,12 +15,7 @@ export class Backend {
         private readonly project: Project,
     ) {
         this.flag = `--stack=${stack}`;
-        const { error, status, stdout, stderr } = pulumiSync(["whoami", "--json", "--non-interactive"], environment);
-        if (error) {
-            throw new Error(
-                "There is no Pulumi CLI on the PATH. Install it (pulumi.com/docs/install), then run this again.",
-            );
-        }
+        const { status, stdout, stderr } = pulumiSync(["whoami", "--json", "--non-interactive"], environment);
         if (status !== 0) {
             throw new Error(
                 `Pulumi has no backend for the state (${stderr.trim()}).\nRun 'pulumi login --local' to keep the state on this machine, or 'pulumi login' for Pulumi Cloud. Then run this again.`,
@@ -82,11 +77,6 @@ export class Backend {
     }
 
     private pulumi(args: string[], input?: string): string {
-        const words = [...args, "--non-interactive"];
-        const { status, stdout, stderr } = pulumiSync(words, this.environment, { input });
-        if (status !== 0) {
-            throw new Error(`pulumi ${words.join(" ")} ended with status ${status}:\n${stderr.trim()}`);
-        }
-        return stdout;
+        return pulumiOutput(args, this.environment, input);
     }
 }

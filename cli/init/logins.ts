@@ -7,7 +7,7 @@ import { timeouts } from "../../components/hostReport/askHosts";
 import { resolved } from "../../components/pulumi/resolved";
 import { type Connection, hopsOf } from "../../components/ssh/connection";
 import { HostRunner } from "../../components/ssh/hostRunner";
-import { allScripts, lookWith } from "../../components/ssh/hostScripts";
+import { libraryScripts, lookWith } from "../../components/ssh/hostScripts";
 import { runOnHosts } from "../../components/ssh/runOnHosts";
 import { SshAccess } from "../../components/ssh/sshAccess";
 import { SshClient } from "../../components/ssh/sshClient";
@@ -62,7 +62,7 @@ export class Logins {
      */
     async ask(names: string[], script: "host" | "cluster", asRoot: boolean): Promise<Lines[]> {
         const path = `discover/${script}.sh`;
-        const libraries = script === "cluster" ? allScripts().filter((one) => one.startsWith("lib/")) : [];
+        const libraries = script === "cluster" ? libraryScripts() : [];
         const commands = names.map((name) => ({
             connection: this.access.connection(name),
             elevation: asRoot ? this.access.elevation(name) : { how: "root" as const },

@@ -5,7 +5,7 @@ import { type ClusterHosts, clusterKey, hostsInState, hostsOfStack } from "./clu
 import { type ClusterInState, clustersInState } from "./clusterInState";
 import { addConfiguredLogins } from "./configuredLogins";
 import { clearInterruptedRun } from "./interruptedRun";
-import { pulumiSync } from "./pulumiSync";
+import { pulumiOutput, pulumiSync } from "./pulumiSync";
 
 export interface StackOptions {
     /** Default: the selected one. */
@@ -48,11 +48,7 @@ export class Stack {
         const found = answers.filter(({ status }) => status === 0);
         const [name, other] = found.map(({ stdout }) => stdout.trim());
         if (name === undefined) {
-            const noCli =
-                "There is no Pulumi CLI on the PATH. Install it (pulumi.com/docs/install), then run this again.";
-            throw new Error(
-                [...new Set(answers.map(({ error, stderr }) => (error ? noCli : stderr.trim())))].join("\n"),
-            );
+            throw new Error([...new Set(answers.map(({ stderr }) => stderr.trim()))].join("\n"));
         }
         if (other !== undefined) {
             throw new Error(
@@ -140,14 +136,7 @@ export class Stack {
     }
 
     private pulumi(args: string[], input?: string): string {
-        const words = [...args, ...this.flags, "--non-interactive"];
-        const { status, stdout, stderr } = pulumiSync(words, process.env, { input });
-        if (status !== 0) {
-            throw new Error(
-                `pulumi ${words.join(" ")} ended with status ${status}:\n${stderr.trim()}\nFix this, then run the same command again.`,
-            );
-        }
-        return stdout;
+        return pulumiOutput([...args, ...this.flags], process.env, input);
     }
 }
 

@@ -94,6 +94,11 @@ export function allScripts(): string[] {
     ];
 }
 
+/** Paths of the libraries that the steps share. */
+export function libraryScripts(): string[] {
+    return allScripts().filter((path) => path.startsWith("lib/"));
+}
+
 /**
  * Paths of the scripts that a worker needs. There may be thousands of workers, and each gets them in every change.
  * Indented lines that read a library are skipped: they are conditional, and for other roles.
