@@ -50,6 +50,8 @@ export interface HostStatus {
     /** systemd units that should run, and those that would not start at the next boot. */
     stoppedUnits: string[];
     disabledUnits: string[];
+    /** What else the next boot would break, such as swap in fstab. */
+    nextBoot?: HostAnswer["nextBoot"];
     /** What could not be read, for example a broken certificate. */
     faults: HostAnswer["faults"];
     /** What differs from the steps' settings. */
@@ -154,6 +156,7 @@ function hostStatusOf(host: AskedHost, nodes: NodeAnswer[]): HostStatus {
         ...(facts["certificates-end"] && { certificatesEnd: dateOf(facts["certificates-end"]) }),
         stoppedUnits: wordsOf(facts.stopped),
         disabledUnits: wordsOf(facts.disabled),
+        ...(host.answer.nextBoot && { nextBoot: host.answer.nextBoot }),
         faults: host.answer.faults,
         differences: host.answer.differences,
         ...(facts.reboot !== undefined && { reboot: wordsOf(facts.reboot) }),

@@ -80,6 +80,7 @@ function hostProblems(host: HostStatus, status: ClusterStatus, now: number): Fin
     return [
         ...faults.map(({ words, advice }) => red(words, advice)),
         ...unitProblems(host),
+        ...(host.nextBoot ?? []).map(({ words, advice }) => yellow(words, advice)),
         ...nodeProblems(host, status),
         ...(host.node ? networkProblems(status, host.name) : []),
         ...apiServerProblems(host, status),

@@ -89,6 +89,7 @@ function nodeSettings(plan: ClusterPlan, ignoredOnHost: string[] = []): Record<s
     const common = {
         KUBERNETES_VERSION: kubernetesVersion,
         SWAP_ALLOWED: kubeadm.kubeletConfiguration.failSwapOn === false ? "yes" : "no",
+        ...(plan.swap === "disable" ? { SWAP: "disable" } : {}),
         ...(kubeadm.kubeletConfiguration.failCgroupV1 === false ? { CGROUP_V1_ALLOWED: "yes" } : {}),
         // Names of kubeadm's checks, in lower case as in kubeadm.
         ...(ignored.length > 0 ? { IGNORED_CHECKS: ignored.join(" ").toLowerCase() } : {}),

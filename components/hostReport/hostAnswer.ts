@@ -4,6 +4,8 @@ export interface HostAnswer {
     facts: Record<string, string>;
     /** What could not be read on the host. */
     faults: { words: string; advice: string }[];
+    /** What the next boot would break. Undefined if there is nothing. */
+    nextBoot?: { words: string; advice: string }[];
     /** Settings that differ from what the steps have set up: files, kernel settings, programs. */
     differences: Difference[];
     /** Nodes of the cluster. Only a master whose API server answers lists them. */
@@ -64,6 +66,8 @@ export function parseAnswer(stdout: string): HostAnswer {
             answer.facts[name] = value;
         } else if (kind === "fault") {
             answer.faults.push({ words: name, advice: value });
+        } else if (kind === "yellow") {
+            answer.nextBoot = [...(answer.nextBoot ?? []), { words: name, advice: value }];
         } else if (kind === "node") {
             const [cordoned, labels = "", taints = "", ...conditions] = rest;
             answer.nodes.push({

@@ -39,6 +39,7 @@ const marked: Record<ChangeMark, string[]> = {
         "anonymousRequests",
         "audit",
         ...below(["packages"], "source", "containerdVersion", "url", "sha256"),
+        "swap",
         "proxy",
         "containerd",
         ...below(clusterConfiguration, "apiServer", "controllerManager", "scheduler", "etcd", "featureGates"),

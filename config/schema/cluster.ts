@@ -346,6 +346,13 @@ export const clusterConfig = z.strictObject({
         )
         .meta({ examples: ["metadata"] }),
     packages: packages.prefault({ source: "apt" }).describe("Source of containerd, kubeadm, kubelet and images."),
+    swap: z
+        .enum(["disable", "keep"])
+        .optional()
+        .describe(
+            "Swap on nodes and etcd hosts. `disable` switches it off, now and at each boot. Default: `keep`, which refuses a new host with swap unless kubelet tolerates it.",
+        )
+        .meta({ examples: ["disable"] }),
     proxy: proxy
         .optional()
         .describe(

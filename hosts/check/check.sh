@@ -178,10 +178,12 @@ tell_api_servers() {
 tell_facts
 check_sudo_log
 if [ "$ROLE" = load-balancer ]; then
-  if [ ! -e /etc/kubeadm-ha/nginx.conf ]; then check_ports; fi
+  if [ ! -e /etc/kubeadm-ha/nginx.conf ]; then check_ports; else check_boot_services kubeadm-ha-load-balancer kubeadm-ha-health-check; fi
   if [ -n "${VIRTUAL_IP:-}" ]; then check_virtual_ip; fi
 else
   check_system
+  check_boot
+  if has_joined; then check_boot_services containerd kubelet; fi
   check_role
   [ "$ROLE" = worker ] || [ "${ETCD:-}" = external ] || has_joined || check_disk_of_etcd
 fi

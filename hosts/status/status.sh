@@ -5,6 +5,7 @@
 # Prints lines with fields separated by tabs:
 #   fact KEY VALUE
 #   fault WORDS ADVICE                               what could not be read on this host
+#   yellow WORDS ADVICE                              what the next boot would break
 #   node …, workload …, pod …                        from this master's API server: see cluster.sh
 #   changed|missing|new SETTING                      differs from what the steps have set up
 set -uo pipefail
@@ -22,6 +23,7 @@ export ETCD=${ETCD:-external}
 . "$STEP_LIB/load-balancer/nginx.sh"
 . "$STEP_LIB/load-balancer/virtual-ip.sh"
 . "$STEP_LIB/node/identity.sh"
+. "$STEP_LIB/node/next-boot.sh"
 . "$here/cluster.sh"
 
 exec 3>&1
@@ -60,6 +62,12 @@ tell_units() {
       if (state["UnitFileState"] != "enabled") disabled = disabled " " state["Id"]
     }
     END { print "fact\tstopped\t" stopped "\nfact\tdisabled\t" disabled }'
+}
+
+# `swap: disable` counts only after `pulumi up` has applied it.
+tell_next_boot() {
+  if [ ! -e "$swap_drop_in" ]; then local SWAP=; fi
+  check_next_boot yellow
 }
 
 # status_of HOST:PORT: prints the HTTP status of an API server's /readyz; 000 if none answers.
@@ -135,6 +143,7 @@ fact membership "$(membership)"
 if [ -e /run/reboot-required ]; then fact reboot "$(sort -u /run/reboot-required.pkgs 2>/dev/null | paste -sd ' ')"; fi
 [ "$(membership)" = joined ] || exit 0
 tell_units
+if [ "$ROLE" != load-balancer ]; then tell_next_boot; fi
 tell_differences
 case $ROLE in
   load-balancer) tell_balancer ;;

@@ -16,6 +16,7 @@ set -euo pipefail
 . "$STEP_LIB/node/node.sh"
 . "$STEP_LIB/node/patches.sh"
 . "$STEP_LIB/node/shutdown.sh"
+. "$STEP_LIB/node/swap.sh"
 . "$STEP_LIB/packages/containerd-upgrade.sh"
 . "$STEP_LIB/packages/node-upgrade.sh"
 
@@ -132,6 +133,7 @@ if [ "$ROLE" = master ]; then
   mend_expired_certificates
 fi
 if [ "$ROLE" = worker ]; then refuse_other_worker_address; fi
+set_up_swap # before anything waits for kubelet
 mend_unfinished
 if [ "$ROLE" = master ]; then
   let_in

@@ -9,15 +9,37 @@ readonly lib_host_check=1
 . "$STEP_LIB/core/version.sh"
 . "$STEP_LIB/node/foreign-files.sh"
 . "$STEP_LIB/node/identity.sh"
+. "$STEP_LIB/node/next-boot.sh"
+. "$STEP_LIB/node/swap.sh"
 
 refuse_unfit_host() {
-  refuse_red "$(check_system && { [ -e "$attempt_marker" ] || has_joined || is_member_by_hand || check_new_host; })"
+  local of_boot color message advice
+  of_boot=$(check_boot)
+  refuse_red "$(check_system && echo "$of_boot" && { ! is_new_host || check_new_host; })"
+  while IFS=$'\t' read -r color message advice; do
+    [ "$color" != yellow ] || say "warning: $message; $advice"
+  done <<<"$of_boot"
+}
+
+is_new_host() { [ ! -e "$attempt_marker" ] && ! has_joined && ! is_member_by_hand; }
+
+# A node that works today is not refused.
+check_boot() { if is_new_host; then check_next_boot red; else check_next_boot yellow; fi; }
+
+check_swap() {
+  local missing
+  swap_is_on || return 0
+  if disables_swap; then
+    missing=$(swap_beyond_memory)
+    [ -z "$missing" ] || finding red "swap cannot be switched off: $missing MiB of it do not fit into the memory" "stop programs on this host, or drain it"
+  elif [ "$SWAP_ALLOWED" != yes ]; then
+    finding red "swap is on, and kubelet would not start" "set 'swap: disable', or kubeletConfiguration.failSwapOn: false"
+  fi
 }
 
 check_system() {
   [ "$(ps -o comm= -p 1)" = systemd ] || finding red "systemd does not run as process 1" "kubelet and containerd are systemd services; use a host with systemd"
-  [ "$SWAP_ALLOWED" = yes ] || [ "$(wc -l </proc/swaps)" -le 1 ] \
-    || finding red "swap is on, and kubelet would not start" "run 'swapoff -a' and remove swap from /etc/fstab, or set kubeletConfiguration.failSwapOn: false"
+  check_swap
   [ "$PACKAGES" != apt ] || command -v apt-get >/dev/null || finding red "there is no apt-get" "packages come from apt repositories: use Debian or Ubuntu"
 }
 
@@ -26,7 +48,6 @@ check_new_host() {
   check_cgroups
   check_ports
   check_etcd_data
-  check_boot_settings
 }
 
 is_ignored() { [[ " ${IGNORED_CHECKS:-} " == *" $1 "* ]]; }
@@ -92,15 +113,4 @@ check_etcd_data() {
   [[ $ROLE-${ETCD:-} =~ ^(master-stacked|etcd-)$ ]] && [ ! -e "$own_data_marker" ] || return 0
   found=$(foreign_etcd_data)
   [ -z "$found" ] || finding red "there is data of another etcd in $etcd_data: $found" "move it, or remove it if it is not needed"
-}
-
-# Checks the files that systemd-sysctl reads after the one of kubeadm-ha. Source: sysctl.d(5)
-check_boot_settings() {
-  local file key value
-  while read -r file; do
-    for key in net.ipv4.ip_forward net.bridge.bridge-nf-call-iptables; do
-      value=$(sed -n "s#^ *-\?${key//./[./]} *= *##p" "$file" | tail -n 1)
-      [ "$value" != 0 ] || finding yellow "$file sets $key to 0 at each boot: pods would lose their network" "remove that line"
-    done
-  done < <(find /etc/sysctl.d /run/sysctl.d /usr/lib/sysctl.d -name '*.conf' 2>/dev/null | awk -F/ '$NF > "90-kubeadm-ha.conf"')
 }

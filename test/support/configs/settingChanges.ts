@@ -168,6 +168,7 @@ function clusterChanges(): [string, SettingChange][] {
                 protect: true,
                 retainDataDays: 0,
                 drift: true,
+                swap: "disable",
                 profile: "cis",
                 anonymousRequests: "health",
                 audit: "metadata",

@@ -36,7 +36,7 @@ const withoutEffect = [
     "sync",
     "sysctl",
 ];
-const ofSystem = ["connect", "curl", "df", "hostname", "nft", "nproc", "openssl", "ps", "settle", "ss", "systemctl"];
+const ofSystem = "connect curl df hostname nft nproc openssl ps settle ss swapoff systemctl systemd-escape".split(" ");
 /** Stand-ins that a host has only after `prepare` has installed them. */
 const ofBundle = ["containerd", "crictl", "ctr", "kubeadm", "kubectl", "kubelet"];
 

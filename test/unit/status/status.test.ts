@@ -68,6 +68,12 @@ describe("status of a cluster", () => {
         assert.match(problemsOf(status).get("lb")?.[0].advice ?? "", /^run 'pulumi up'/);
     });
 
+    it("warns of what the next boot would break", () => {
+        const w1 = answer("fact\tmembership\tjoined", "yellow\tswap comes back\tdisable it");
+        const [status] = examined({ lb: balancer, m1: master(1), m2: master(0), m3: master(0), w1 });
+        assert.equal(problemsOf(status).get("w1")?.[0].advice, "disable it");
+    });
+
     it("shows hosts, and problems with what to do", () => {
         assertGolden(
             "status/small.txt",

@@ -30,6 +30,8 @@ case $call in
   'containerd --version') reply containerd-version ;;
   'containerd config default') reply containerd-default ;;
   'containerd --config '*' config dump') [ -e "$2" ] && reply containerd-dump ;;
+  'swapoff --all') sed -i '2,$d' "$HOST_ROOT/proc/swaps" ;;
+  'systemd-escape --path --suffix=swap -- /'*) unit=${4#/} && unit=${unit//-/\\x2d} && echo "${unit//\//-}.swap" ;;
   'hostname ') echo "$HOST" ;;
   'nproc ') number=2 reply processors ;;
   'hostname -I') reply addresses ;;

@@ -1,0 +1,89 @@
+# shellcheck shell=bash
+# What the next boot would change on a node: swap, kernel modules, kernel settings and services. For `prepare`,
+# `npm run check` and `npm run status`.
+
+[[ -v lib_next_boot ]] && return
+readonly lib_next_boot=1
+. "$STEP_LIB/core/finding.sh"
+. "$STEP_LIB/node/swap.sh"
+
+# check_next_boot COLOR: COLOR is that of swap with which kubelet would not start.
+check_next_boot() {
+  check_boot_swap "$1"
+  check_boot_modules
+  if [ "$ROLE" != etcd ]; then check_boot_sysctls; fi
+}
+
+# An adopted node has its own settings.
+kubelet_tolerates_swap() {
+  [ "$SWAP_ALLOWED" = yes ] || grep -qsE '^failSwapOn: *false|^[^#]*--fail-swap-on=false' \
+    /var/lib/kubelet/{config.yaml,kubeadm-flags.env} /etc/default/kubelet /etc/sysconfig/kubelet
+}
+
+check_boot_swap() {
+  local sources
+  ! disables_swap || return 0
+  sources=$(swap_at_boot | in_one_line)
+  [ -n "$sources" ] || return 0
+  if ! kubelet_tolerates_swap; then
+    finding "$1" "the next boot switches swap on, and kubelet would not start: $sources" \
+      "set 'swap: disable' and run 'pulumi up', or remove that swap and run 'systemctl daemon-reload'"
+  elif ! swap_is_on; then
+    finding yellow "swap is off, but the next boot switches it on: $sources" "run 'swapon --all' if you want swap, or set 'swap: disable'"
+  fi
+}
+
+# boot_files FOLDER…: prints their *.conf in the order of the names. Of files with one name, only the first counts.
+# Source: sysctl.d(5), modprobe.d(5)
+boot_files() {
+  local folder file
+  for folder in "$@"; do
+    for file in "$folder"/*.conf; do
+      if [ -e "$file" ]; then printf '%s\t%s\n' "${file##*/}" "$file"; fi
+    done
+  done | awk -F '\t' '!seen[$1]++' | sort | cut -f2
+}
+
+# `modprobe NAME` loads a module of the blacklist, but systemd-modules-load does not. containerd's service loads overlay by
+# name. Source: modprobe.d(5); systemd, src/shared/module-util.c
+check_boot_modules() {
+  local file module rule
+  while read -r file; do
+    for module in overlay br_netfilter; do
+      rule="install\s+${module/_/[-_]}\s+(\S*/)?(true|false)"
+      if [ "$module" != overlay ]; then rule+="|blacklist\s+${module/_/[-_]}"; fi
+      ! grep -qsE "^\s*($rule)(\s|$)" "$file" \
+        || finding yellow "$file keeps the kernel module $module from being loaded at a boot: pods would fail" "remove that line"
+    done
+  done < <(boot_files /etc/modprobe.d /run/modprobe.d /usr/local/lib/modprobe.d /usr/lib/modprobe.d)
+}
+
+# Prints the files that a boot applies after the one of kubeadm-ha. ufw applies its own when it starts.
+later_sysctl_files() {
+  boot_files /etc/sysctl.d /run/sysctl.d /usr/local/lib/sysctl.d /usr/lib/sysctl.d | awk -F/ '$NF > "90-kubeadm-ha.conf"'
+  if grep -qs '^ENABLED=yes' /etc/ufw/ufw.conf && [ -e /etc/ufw/sysctl.conf ]; then echo /etc/ufw/sysctl.conf; fi
+}
+
+# The last value counts. net.ipv4.conf.all.forwarding is another name of net.ipv4.ip_forward.
+check_boot_sysctls() {
+  local files file key keys='net.ipv4.ip_forward net.bridge.bridge-nf-call-iptables'
+  if grep -qs '^net.ipv6.conf.all.forwarding' /etc/sysctl.d/90-kubeadm-ha.conf; then keys+=' net.ipv6.conf.all.forwarding'; fi
+  mapfile -t files < <(later_sysctl_files)
+  awk -F = -v keys=" $keys " '
+    {
+      gsub(/[ \t\r]/, ""); key = $1; sub(/^-/, "", key); gsub("/", ".", key)
+      setting = key == "net.ipv4.conf.all.forwarding" ? "net.ipv4.ip_forward" : key
+      if (index(keys, " " setting " ")) off[setting] = $2 == "0" ? key " " FILENAME : ""
+    }
+    END { for (setting in off) if (off[setting] != "") print off[setting] }' "${files[@]}" /dev/null | sort | while read -r key file; do
+    finding yellow "$file sets $key to 0 at each boot: pods would lose their network" "remove that line"
+  done
+}
+
+# check_boot_services UNIT…
+check_boot_services() {
+  local unit
+  for unit in "$@"; do
+    [ "$(systemctl is-enabled "$unit" 2>/dev/null)" = enabled ] || finding yellow "$unit does not start at the next boot" "run 'systemctl enable $unit'"
+  done
+}
