@@ -70,7 +70,7 @@ if has_etcd_member; then
 fi
 # Empty if an interrupted leave has deleted the Node. Then kubelet must not start, because it would create the Node again.
 before=$(openness 2>>"$STEP_LOG") || true
-if [ "$before" = open ]; then touch "$leave_cordon_marker" && sync "$leave_cordon_marker"; fi
+if [ "$before" = open ]; then touch "$leave_cordon_marker" && sync --data "$leave_cordon_marker"; fi
 if [ "$ROLE" = worker ] && [ -n "$before" ] && ! kubelet_works; then
   stop_pods_without_kubelet
 else

@@ -56,7 +56,7 @@ keeps_old_containerd() { { has_joined || is_member_by_hand; } && containerd_is_o
 
 wipe() {
   say "removes what an earlier cluster left (reset: true)$([ ! -e "$member_manifest" ] || echo ", including its etcd data")"
-  if [ "$ROLE" = etcd ] && [ "$(host_owner)" = ours ]; then touch "$removed_member_marker" && sync "$removed_member_marker"; fi
+  if [ "$ROLE" = etcd ] && [ "$(host_owner)" = ours ]; then touch "$removed_member_marker" && sync --data "$removed_member_marker"; fi
   clear_node
   drop_cluster_id
   decide # the files of other programs are back

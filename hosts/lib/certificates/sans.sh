@@ -42,7 +42,7 @@ install_certificate() {
   new=$(new_of "$pair")
   install -m 0600 "$new_pki/$pair.key" "$new.key"
   install -m 0644 "$new_pki/$pair.crt" "$new.crt"
-  sync "$new".{key,crt}
+  sync --data "$new".{key,crt}
   mv -f "$new.key" "$serving_pki/$pair.key"
   mv -f "$new.crt" "$serving_pki/$pair.crt"
   rm -rf "$new_pki"

@@ -105,7 +105,7 @@ put_restored_data() {
     mv "$data/member" "$replaced"
   fi
   mv "$restored/member" "$data/member"
-  sync "$data"
+  sync --data "$data"
   # The snapshot of the replaced data may be too old, if the restore was abandoned and etcd has lost its quorum since then.
   if [ -d "$replaced" ] && ! is_recent "$restoring/replaced"; then mv "$replaced" "/var/lib/kubeadm-ha/etcd-before-recovery-$(snapshot_time)"; fi
   rm -rf "$restored" "$replaced"

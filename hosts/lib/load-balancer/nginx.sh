@@ -87,7 +87,7 @@ unlock_nginx_conf() { exec 8>&-; }
 switch_nginx_to() {
   mkdir -p "$(dirname "$reload_due")"
   touch "$reload_due"
-  sync "$1" # after a power loss, some file systems have an empty file otherwise
+  sync --data "$1" # after a power loss, some file systems have an empty file otherwise
   mv -f "$1" "$nginx_conf"
   reload_nginx
 }

@@ -196,7 +196,7 @@ place_containerd_config() {
   local file
   for file in "$found_containerd_config" "$own_containerd_config" "$containerd_config"; do
     [ -e "$file.new" ] || continue
-    sync "$file.new"
+    sync --data "$file.new"
     mv -f "$file.new" "$file"
   done
 }

@@ -86,7 +86,7 @@ install_kubelet_certificate() {
   file=${current%-current.pem}-$(date +%Y-%m-%d-%H-%M-%S).pem
   (umask 077 && printf '%s\n' "$1" >"$file")
   openssl x509 -in "$file" -noout -checkend 0 >/dev/null 2>&1 || die "the new certificate for kubelet is missing or has expired"
-  sync "$file"
+  sync --data "$file"
   ln -sfT "$file" "$current"
 }
 

@@ -49,7 +49,7 @@ retain_data() {
   }
   write_out
   mv "$retained/copy.tmp" "$folder"
-  sync "$retained"
+  sync --data "$retained"
   mark_nothing_to_retain
   say "keeps its etcd data, keys and snapshots for $days days in $folder; '/usr/local/lib/kubeadm-ha/step delete-retained </dev/null' deletes them now"
 }
