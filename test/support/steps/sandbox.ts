@@ -18,6 +18,7 @@ import { HostFolder } from "../hostFolder";
 import { addresses, versions } from "./configs";
 import { stepUser } from "./fileTree";
 import { replayScripts } from "./recordings";
+import { chosenTools, systemProgram } from "./tools";
 
 /** Programs of this machine that steps may run. They work only on files and text. */
 const tools =
@@ -94,8 +95,9 @@ export class Sandbox {
         for (const program of withoutEffect) {
             this.write(`bin/${program}`, "#!/bin/sh\n");
         }
+        const chosen = chosenTools();
         for (const tool of tools) {
-            symlinkSync(systemProgram(tool), join(this.path, "bin", tool));
+            symlinkSync(chosen.get(tool) ?? systemProgram(tool), join(this.path, "bin", tool));
         }
         symlinkSync(systemProgram("openssl"), join(this.path, "bin/real-openssl"));
     }
@@ -153,14 +155,4 @@ function removeAfterExit(folder: string): void {
         detached: true,
         stdio: ["pipe", "ignore", "ignore"],
     }).unref();
-}
-
-/** Prefers the system's folders, because the steps' user may not be able to read others. */
-function systemProgram(name: string): string {
-    const folders = ["/usr/bin", "/bin", ...(process.env.PATH ?? "").split(":")];
-    const path = folders.map((folder) => join(folder, name)).find(existsSync);
-    if (!path) {
-        throw new Error(`The step tests need the program ${name}. Install it.`);
-    }
-    return path;
 }
