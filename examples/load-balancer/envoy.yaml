@@ -1,5 +1,5 @@
-# Envoy in front of the API servers of a cluster. Replace the addresses of the masters. It was written from Envoy's
-# documentation, and has not been run yet.
+# Envoy in front of the API servers of a cluster. Replace the addresses of the masters.
+# test/examples/envoy.test.ts has run it with Envoy 1.40.0, in front of stand-ins for the API servers.
 # Source: https://www.envoyproxy.io/docs/envoy/latest/api-v3/config/core/v3/health_check.proto
 static_resources:
   listeners:
@@ -19,6 +19,8 @@ static_resources:
       type: STATIC
       connect_timeout: 2s
       lb_policy: LEAST_REQUEST
+      # By default, Envoy ignores the health check if more than half of the masters fail it.
+      common_lb_config: { healthy_panic_threshold: { value: 0 } }
       load_assignment:
         cluster_name: masters
         endpoints:
@@ -30,6 +32,8 @@ static_resources:
       health_checks:
         - timeout: 2s
           interval: 1s
+          # By default, Envoy checks only once a minute until it has seen a request.
+          no_traffic_interval: 1s
           unhealthy_threshold: 2
           healthy_threshold: 2
           http_health_check: { path: /readyz }
