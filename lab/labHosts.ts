@@ -25,3 +25,9 @@ export function addressOf(host: string, subnet: string): string {
     }
     return `${subnet}.${number}`;
 }
+
+/** Returns the IPv6 address that a host with this address has if it was switched on with KUBEADM_HA_LAB_IPV6=1. */
+export function ipv6Of(address: string): string {
+    const [, second, third, last] = address.split(".");
+    return `fd77:${third}:${second}::${last}`;
+}

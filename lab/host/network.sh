@@ -67,6 +67,26 @@ plug_in() {
   ip -n "$netns" addr add "$2/24" dev eth0
   ip -n "$netns" link set eth0 up
   ip -n "$netns" route add default via "$gateway" # packets to a ClusterIP need a route, too
+  [[ ${KUBEADM_HA_LAB_IPV6:-} != 1 ]] || add_ipv6 "$netns" "$2"
+}
+
+# 10.77.3.11 becomes fd77:3:77::11, as in labHosts.ts.
+ipv6_of() { # IPV4
+  local numbers
+  IFS=. read -ra numbers <<<"$1"
+  echo "fd77:${numbers[2]}:${numbers[1]}::${numbers[3]}"
+}
+
+# NETNS IPV4: gives a host, the bridge and the machine's cable IPv6 addresses, which work at once (nodad).
+add_ipv6() {
+  [[ -d /proc/sys/net/ipv6 ]] || fail "IPv6 is off in this machine's kernel. Unset KUBEADM_HA_LAB_IPV6, or boot without ipv6.disable=1."
+  set_in_switch net/ipv6/conf/all/forwarding 1 # or the bridge would not answer "unreachable"
+  set_in_switch net/ipv6/icmp/ratelimit 0
+  echo 0 >"/proc/sys/net/ipv6/conf/$uplink/disable_ipv6"
+  ip addr replace "$(ipv6_of "$LAB_SUBNET.1")/64" dev "$uplink" nodad
+  ip -n "$switch_netns" addr replace "$(ipv6_of "$gateway")/64" dev br0 nodad
+  ip -n "$1" addr add "$(ipv6_of "$2")/64" dev eth0 nodad
+  ip -n "$1" -6 route add default via "$(ipv6_of "$gateway")" dev eth0
 }
 
 unplug() { # HOST
