@@ -43,7 +43,7 @@ export const networkAddons: Record<NetworkAddonName, NetworkAddon> = {
     flannel: {
         overlayPort: "8472/udp",
         ports: ["8472/udp"],
-        links: ["cni0", "flannel.1"],
+        links: ["cni0", "flannel.1", "flannel-v6.1"],
         chains: ["FLANNEL-"],
         nftTables: [],
         cniFile: "10-flannel.conflist",

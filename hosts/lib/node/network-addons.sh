@@ -6,7 +6,7 @@
 readonly lib_network_addons=1
 
 readonly addon_links=(
-  cni0 flannel.1
+  cni0 flannel.1 flannel-v6.1
   vxlan.calico vxlan-v6.calico wireguard.cali wg-v6.cali bpfin.cali bpfout.cali
   cilium_host cilium_net cilium_vxlan cilium_geneve cilium_wg0 lxc_health
 )
