@@ -1,5 +1,6 @@
 import type { ClusterPlan } from "./clusterPlan";
 import type { NodeConfig } from "./schema/cluster";
+import { hasBothFamilies } from "./schema/families";
 import type { Patches } from "./schema/kubeadmPatches";
 import { nodeAddress } from "./schema/nodeAddress";
 import { textOf } from "./schema/textOrFile";
@@ -46,6 +47,8 @@ export function unappliedNodeSettings(node: NodeConfig, { adopted }: ClusterPlan
 function controlPlaneSettings(plan: ClusterPlan): UnappliedSetting[] {
     const { clusterConfiguration, patches } = plan.kubeadm;
     const { extraArgs = [] } = clusterConfiguration.controllerManager ?? {};
+    const maskOf = (family: string) => extraArgs.find(({ name }) => name === `node-cidr-mask-size-${family}`)?.value;
+    const isDual = hasBothFamilies(plan.network.podSubnet);
     return [
         ...(["dns", "proxy"] as const).map((addon) => ({
             path: `${ofKubeadm}.${addon}.disabled`,
@@ -55,8 +58,8 @@ function controlPlaneSettings(plan: ClusterPlan): UnappliedSetting[] {
         ...settingsAt(plan, [`${ofKubeadm}.encryptionAlgorithm`], "it only applies to keys that kubeadm creates later"),
         {
             path: `${ofKubeadm}.controllerManager.extraArgs`,
-            value: extraArgs.find(({ name }) => name === "node-cidr-mask-size-ipv4")?.value ?? "24",
-            words: "node-cidr-mask-size-ipv4 only applies to nodes that join later. The others keep their pod networks",
+            value: isDual ? [maskOf("ipv4") ?? "24", maskOf("ipv6") ?? "64"] : (maskOf("ipv4") ?? "24"),
+            words: `node-cidr-mask-size-ipv4${isDual ? " or -ipv6" : ""} only applies to nodes that join later. The others keep their pod networks`,
         },
         patchSetting(patches, false),
     ];

@@ -29,11 +29,12 @@ export function inWords(nodes: NodeResult[], findings: Map<string, Finding[]>): 
                   row(passing[0], `${passing[0].name} … ${passing.at(-1)?.name} (${passing.length})`),
               ]
             : nodes.map((node) => row(node));
+    const families = new Set(nodes.flatMap(({ probes }) => probes.map(({ family }) => family)));
     const found = findingsInWords(findings);
     return [
         table(["pod on", ...columns.map(([, title]) => title)], rows),
         "",
-        ...(found.length > 0 ? found : ["The pod network works."]),
+        ...(found.length > 0 ? found : [`The pod network works${families.size > 1 ? " in IPv4 and IPv6" : ""}.`]),
     ].join("\n");
 }
 

@@ -1,4 +1,4 @@
-import type { Family } from "./probes";
+import type { Family } from "../../config/schema/families";
 
 /** Key of the label of all objects. Its value is the id of the run. */
 export const label = "kubeadm-ha/verify";

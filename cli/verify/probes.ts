@@ -1,7 +1,6 @@
+import { type Family, familyOf } from "../../config/schema/families";
 import { hostAndPortOf } from "../../config/schema/formats";
 import type { TestPod } from "./listing";
-
-export type Family = "IPv4" | "IPv6";
 
 /** What a pod tries to reach. */
 export interface Probe {
@@ -39,9 +38,6 @@ export interface Targets {
 
 /** Each pod tries the next ones in a ring. With two, the failed paths meet at the faulty node. */
 const peers = 2;
-
-/** @param address or a network */
-export const familyOf = (address: string): Family => (address.includes(":") ? "IPv6" : "IPv4");
 
 /** Returns the probes of each pod, in the order of the pods. */
 export function probesOf(pods: TestPod[], targets: Targets): PlannedProbe[][] {

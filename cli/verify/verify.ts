@@ -5,11 +5,12 @@ import { type HostAnswer, parseAnswer } from "../../components/hostReport/hostAn
 import { lastLine } from "../../components/ssh/lastLine";
 import { hostsAtOnce } from "../../components/ssh/runOnHosts";
 import type { ClusterPlan } from "../../config/clusterPlan";
+import { familyOf } from "../../config/schema/families";
 import { type PodNetwork, podNetworkOf } from "../podNetwork";
 import { type Listing, listingOf, type TestPod } from "./listing";
 import { Masters } from "./masters";
 import { backEndsOf, objectsOf, port, serviceName } from "./objects";
-import { familyOf, type ProbeResult, probesOf, resultsOf } from "./probes";
+import { type ProbeResult, probesOf, resultsOf } from "./probes";
 import type { RunScript } from "./scripts";
 
 export interface Verification {

@@ -3,6 +3,7 @@ import type { ClusterPlan } from "../../config/clusterPlan";
 import { FileError } from "../../config/files/fileError";
 import type { KubernetesObject } from "../../config/files/readManifest";
 import { networkAddons } from "../../config/networkAddons";
+import { byFamily } from "../../config/schema/families";
 import { isSecretValue } from "../../config/validation/secrets";
 
 /**
@@ -27,18 +28,22 @@ const { agent } = networkAddons.calico;
  * @throws FileError if the manifest is not Calico's
  */
 export function calico(manifest: KubernetesObject[], { podSubnet, cniEnv }: ClusterPlan["network"]) {
-    const objects = manifest.map((object) => (object.kind === agent.kind ? structuredClone(object) : object));
+    const { ipv4, ipv6 } = byFamily(podSubnet);
+    const objects = (ipv6 ? manifest.map(assigningIpv6) : manifest).map((object) =>
+        object.kind === agent.kind ? structuredClone(object) : object,
+    );
     const node = objects.flatMap(containersOf).find(({ name }) => name === agent.name);
     if (!node) {
         throw new FileError(`has no DaemonSet with a container ${agent.name}; for another manifest, set cni.manifest`);
     }
     const present = Object.fromEntries((node.env ?? []).map(({ name, value }) => [name, value]));
     const variables = {
-        CALICO_IPV4POOL_CIDR: present.CALICO_IPV4POOL_CIDR ?? podSubnet,
+        CALICO_IPV4POOL_CIDR: present.CALICO_IPV4POOL_CIDR ?? ipv4,
         // Calico's default is the first interface that it finds.
         IP_AUTODETECTION_METHOD: present.IP_AUTODETECTION_METHOD ?? "kubernetes-internal-ip",
         // Within a subnet, pods' packets would have no tunnel. Most clouds drop those.
         ...(present.CALICO_IPV4POOL_VXLAN === "CrossSubnet" && { CALICO_IPV4POOL_VXLAN: "Always" }),
+        ...(ipv6 && ipv6Variables(ipv6, present)),
         ...cniEnv,
     };
     node.env = [
@@ -46,6 +51,29 @@ export function calico(manifest: KubernetesObject[], { podSubnet, cniEnv }: Clus
         ...Object.entries(variables).map(([name, value]) => ({ name, value: asText(value) })),
     ];
     return objects;
+}
+
+function ipv6Variables(subnet: string, present: Record<string, unknown>): Record<string, unknown> {
+    return {
+        CALICO_IPV6POOL_CIDR: present.CALICO_IPV6POOL_CIDR ?? subnet,
+        // Unlike in IPv4, the default is no NAT.
+        CALICO_IPV6POOL_NAT_OUTGOING: present.CALICO_IPV6POOL_NAT_OUTGOING ?? "true",
+        ...(present.CALICO_IPV6POOL_VXLAN === "CrossSubnet" && { CALICO_IPV6POOL_VXLAN: "Always" }),
+        IP6: present.IP6 ?? "autodetect",
+        IP6_AUTODETECTION_METHOD: present.IP6_AUTODETECTION_METHOD ?? "kubernetes-internal-ip",
+        FELIX_IPV6SUPPORT: "true",
+    };
+}
+
+/** The CNI plugin's settings have placeholders, so they are not JSON. Source: cni-plugin/pkg/ipamplugin/ipam_plugin.go */
+function assigningIpv6(object: KubernetesObject): KubernetesObject {
+    const data = object.data as Record<string, unknown> | undefined;
+    const text = data?.cni_network_config;
+    if (typeof text !== "string" || text.includes("assign_ipv6")) {
+        return object;
+    }
+    const cni_network_config = text.replace(/"type": *"calico-ipam"/, '$&, "assign_ipv6": "true"');
+    return { ...object, data: { ...data, cni_network_config } };
 }
 
 /** The containers of a DaemonSet; none for other objects. */

@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { isTree, type Tree } from "../../config/files/tree";
+import { byFamily } from "../../config/schema/families";
 import { splitHostAndPort } from "../../config/schema/formats";
 import { lacksKubeProxy } from "../../config/validation/lacksKubeProxy";
 import type { Chart } from "./chart";
@@ -26,11 +27,16 @@ export function cilium(plan: ClusterPlan): Chart & { values: Tree } {
 
 function valuesOf({ network, endpoint, kubeadm, masters, workers }: ClusterPlan, given: Tree): Tree {
     const { podSubnet, dnsDomain } = network;
+    const { ipv4, ipv6 } = byFamily(podSubnet);
     const { host, port } = splitHostAndPort(endpoint);
     return {
         // The chart's default is a pool of its own, 10.0.0.0/8.
-        ipam: { mode: "kubernetes", operator: { clusterPoolIPv4PodCIDRList: [podSubnet] } },
-        ...(given.routingMode === "native" && { ipv4NativeRoutingCIDR: podSubnet }),
+        ipam: { mode: "kubernetes", operator: { clusterPoolIPv4PodCIDRList: [ipv4], ...(ipv6 && ipv6Pool(ipv6)) } },
+        ...(given.routingMode === "native" && {
+            ipv4NativeRoutingCIDR: ipv4,
+            ...(ipv6 && { ipv6NativeRoutingCIDR: ipv6 }),
+        }),
+        ...(ipv6 && { ipv6: { enabled: true } }),
         // Without kube-proxy, the Service of the API server works only after Cilium has started.
         ...((lacksKubeProxy(kubeadm) || [true, "true"].some((on) => on === given.kubeProxyReplacement)) && {
             kubeProxyReplacement: true,
@@ -46,6 +52,12 @@ function valuesOf({ network, endpoint, kubeadm, masters, workers }: ClusterPlan,
         // Two operators do not run on one node.
         operator: { rollOutPods: true, replicas: Math.min(2, masters.length + workers.length) },
     };
+}
+
+/** The chart's default gives each node a /120 of a /104. A larger network gets as many parts. */
+function ipv6Pool(subnet: string): Tree {
+    const clusterPoolIPv6MaskSize = Math.min(120, Number(subnet.split("/")[1]) + 16);
+    return { clusterPoolIPv6PodCIDRList: [subnet], clusterPoolIPv6MaskSize };
 }
 
 /** Merges as Helm does: only mappings. */

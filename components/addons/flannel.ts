@@ -1,3 +1,4 @@
+import { byFamily } from "../../config/schema/families";
 import type { KubernetesObject } from "./manifest";
 
 const version = "v0.28.10";
@@ -8,7 +9,7 @@ const namespace = "kube-flannel";
 const labels = { app: "flannel" };
 
 export interface FlannelSettings {
-    /** The cluster's pod network. */
+    /** The cluster's pod network, or one of each family. */
     podSubnet: string;
     /** Whether hosts already have the CNI plugin "flannel" in /opt/cni/bin. The bundle contains it. */
     pluginOnHosts: boolean;
@@ -16,6 +17,8 @@ export interface FlannelSettings {
 
 /** flannel with VXLAN, deployed as in its documentation (https://github.com/flannel-io/flannel). */
 export function flannel({ podSubnet, pluginOnHosts }: FlannelSettings): KubernetesObject[] {
+    const { ipv4, ipv6 } = byFamily(podSubnet);
+    const networks = { Network: ipv4, ...(ipv6 && { EnableIPv6: true, IPv6Network: ipv6 }) };
     return [
         {
             apiVersion: "v1",
@@ -47,13 +50,13 @@ export function flannel({ podSubnet, pluginOnHosts }: FlannelSettings): Kubernet
             data: {
                 "cni-conf.json": JSON.stringify(cniConfiguration, null, 2),
                 "net-conf.json": JSON.stringify(
-                    { Network: podSubnet, EnableNFTables: false, Backend: { Type: "vxlan" } },
+                    { ...networks, EnableNFTables: false, Backend: { Type: "vxlan" } },
                     null,
                     2,
                 ),
             },
         },
-        daemonSet(pluginOnHosts),
+        daemonSet(pluginOnHosts, ipv6 ? dualStackFlanneld : flanneld),
     ];
 }
 
@@ -66,7 +69,7 @@ const cniConfiguration = {
     ],
 };
 
-function daemonSet(pluginOnHosts: boolean): KubernetesObject {
+function daemonSet(pluginOnHosts: boolean, container: object): KubernetesObject {
     return {
         apiVersion: "apps/v1",
         kind: "DaemonSet",
@@ -81,7 +84,7 @@ function daemonSet(pluginOnHosts: boolean): KubernetesObject {
                     tolerations: [{ operator: "Exists", effect: "NoSchedule" }],
                     serviceAccountName: "flannel",
                     initContainers: [...(pluginOnHosts ? [] : [installPlugin]), installConfiguration],
-                    containers: [flanneld],
+                    containers: [container],
                     volumes: [
                         hostPath("run", "/run/flannel"),
                         hostPath("cni-plugin", "/opt/cni/bin"),
@@ -131,6 +134,16 @@ const flanneld = {
         { name: "flannel-cfg", mountPath: "/etc/kube-flannel/" },
         { name: "xtables-lock", mountPath: "/run/xtables.lock" },
     ],
+};
+
+/**
+ * Without --public-ipv6, flanneld chooses any IPv6 address of the interface, not that of the Node. A pod gets that only
+ * as the second part of status.hostIPs, so a shell cuts it out.
+ */
+const dualStackFlanneld = {
+    ...flanneld,
+    command: ["/bin/sh", "-c", `exec "$0" "$@" --public-ipv6="\${HOST_IPS#*,}"`, ...flanneld.command],
+    env: [...flanneld.env, { name: "HOST_IPS", valueFrom: { fieldRef: { fieldPath: "status.hostIPs" } } }],
 };
 
 function hostPath(name: string, path: string): { name: string; hostPath: { path: string } } {

@@ -1,7 +1,8 @@
-import { isIPv4 } from "node:net";
+import { isIP } from "node:net";
 import ipaddr from "ipaddr.js";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import type { KubernetesObject } from "../../config/files/readManifest";
+import { familyOf } from "../../config/schema/families";
 import { splitHostAndPort } from "../../config/schema/formats";
 import { ConfigError } from "../../config/validation/configError";
 import { valueAt } from "../../config/validation/settingPath";
@@ -9,18 +10,22 @@ import { containersOf } from "./calico";
 import { cilium } from "./cilium";
 
 /**
- * Returns warnings about IPv4 ranges for pods that the network add-on has instead of `podSubnet`.
+ * Returns warnings about ranges for pods that the network add-on has instead of `podSubnet`.
  * @param objects of its manifest
  * @throws ConfigError if such a range contains a host of a new cluster
  */
 export function checkPodRanges(plan: ClusterPlan, objects: KubernetesObject[], isNew: boolean): string[] {
     const { cni, podSubnet } = plan.network;
+    const own = podSubnet.split(",");
+    // An add-on's range of a family that the cluster does not have is not used.
+    const isOther = (range: string) =>
+        own.some((subnet) => familyOf(subnet) === familyOf(range) && canonical(subnet) !== canonical(range));
     const ranges = (cni === "cilium" ? rangesOfChart(cilium(plan).values) : objects.flatMap(rangesOf))
         .filter((range) => typeof range === "string")
-        .filter((range) => ipaddr.IPv4.isValidCIDR(range) && !podSubnet.split(",").includes(range));
+        .filter((range) => ipaddr.isValidCIDR(range) && isOther(range));
     return [...new Set(ranges)].map((range) => {
-        const inside = addressesOf(plan).find((address) =>
-            ipaddr.IPv4.parse(address).match(ipaddr.IPv4.parseCIDR(range)),
+        const inside = addressesOf(plan).find(
+            (address) => familyOf(address) === familyOf(range) && ipaddr.parse(address).match(ipaddr.parseCIDR(range)),
         );
         const words = inside
             ? `gives pods addresses from ${range}, which contains the host ${inside}; pods may not reach that host, or may get its address`
@@ -43,9 +48,11 @@ function rangesOf(object: KubernetesObject): unknown[] {
     switch (object.kind) {
         case "ConfigMap":
             return [
-                /"Network"\s*:\s*"([^"]*)"/.exec(String(at("data", "net-conf.json")))?.[1],
+                ...[...String(at("data", "net-conf.json")).matchAll(/"(?:IPv6)?Network"\s*:\s*"([^"]*)"/g)].map(
+                    ([, range]) => range,
+                ),
                 ...(at("data", "ipam") === "cluster-pool"
-                    ? String(at("data", "cluster-pool-ipv4-cidr")).split(" ")
+                    ? ["ipv4", "ipv6"].flatMap((family) => String(at("data", `cluster-pool-${family}-cidr`)).split(" "))
                     : []),
             ];
         case "Installation":
@@ -56,15 +63,19 @@ function rangesOf(object: KubernetesObject): unknown[] {
         default:
             return containersOf(object)
                 .flatMap(({ env }) => listOf(env))
-                .filter((variable) => valueAt(variable, ["name"]) === "CALICO_IPV4POOL_CIDR")
+                .filter((variable) => /^CALICO_IPV[46]POOL_CIDR$/.test(String(valueAt(variable, ["name"]))))
                 .map((variable) => valueAt(variable, ["value"]));
     }
 }
 
 function rangesOfChart(values: object): unknown[] {
-    const pools = valueAt(values, ["ipam", "operator", "clusterPoolIPv4PodCIDRList"]);
-    return valueAt(values, ["ipam", "mode"]) === "cluster-pool" ? listOf(pools) : [];
+    const pools = ["IPv4", "IPv6"].map((family) =>
+        valueAt(values, ["ipam", "operator", `clusterPool${family}PodCIDRList`]),
+    );
+    return valueAt(values, ["ipam", "mode"]) === "cluster-pool" ? pools.flatMap(listOf) : [];
 }
+
+const canonical = (range: string): string => ipaddr.parseCIDR(range).join("/");
 
 function listOf(value: unknown): unknown[] {
     return Array.isArray(value) ? value : [];
@@ -73,9 +84,9 @@ function listOf(value: unknown): unknown[] {
 function addressesOf({ masters, workers, etcdHosts, loadBalancers, virtualIp, endpoint }: ClusterPlan): string[] {
     const ofHosts = [...masters, ...workers, ...etcdHosts, ...loadBalancers].flatMap(({ host, nodeIp }) => [
         host,
-        nodeIp,
+        ...(nodeIp?.split(",") ?? []),
     ]);
-    return [...ofHosts, virtualIp?.address, splitHostAndPort(endpoint).host].filter((one): one is string =>
-        isIPv4(one ?? ""),
+    return [...ofHosts, virtualIp?.address, splitHostAndPort(endpoint).host].filter(
+        (one): one is string => isIP(one ?? "") !== 0,
     );
 }

@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { isTree } from "../../config/defaults/merge";
 import type { ClusterConfig } from "../../config/schema/cluster";
+import { hasBothFamilies } from "../../config/schema/families";
 import { secretSettings } from "../../config/schema/stack";
 import { ConfigError } from "../../config/validation/configError";
 import type { KubeadmClusterArgs } from "./cluster";
@@ -32,6 +33,7 @@ export async function knownAddresses(args: LateClusterArgs): Promise<{ known: Ku
         const isSecret = secretSettings.some((secret) => secret === name);
         known[name] = isSecret ? await secretOf(value) : await reader.read(value, name);
     }
+    addIpv6StandIns(known as Partial<ClusterConfig>, reader.unknown);
     return {
         known: { ...(known as unknown as ClusterConfig), machines: { ...reader.machinesOf(known), ...machines } },
         unknown: reader.unknown,
@@ -123,6 +125,20 @@ function standIn(path: string, number: number): string {
     }
     // Reserved for benchmarks (RFC 2544), so no host has it.
     return `198.18.${number >> 8}.${number & 255}`;
+}
+
+/** In a dual-stack cluster, `nodeIp` of a node is a pair. 2001:2::/48 is reserved for benchmarks, too (RFC 5180). */
+function addIpv6StandIns(known: Partial<ClusterConfig>, unknown: string[]): void {
+    if (!hasBothFamilies(String(known.network?.podSubnet))) {
+        return;
+    }
+    for (const [number, path] of unknown.entries()) {
+        const [, list, index] = /^(masters|workers)\[(\d+)\]\.nodeIp$/.exec(path) ?? [];
+        const node = known[list as "masters" | "workers"]?.[Number(index)];
+        if (node) {
+            node.nodeIp += `,2001:2::${(number + 1).toString(16)}`;
+        }
+    }
 }
 
 function refuse(path: string, words: string): never {

@@ -1,5 +1,6 @@
 import type { ClusterPlan } from "../../config/clusterPlan";
 import type { EtcdHostConfig, ExternalEtcdConfig, NodeConfig, PkiConfig } from "../../config/schema/cluster";
+import { hasBothFamilies } from "../../config/schema/families";
 import { splitHostAndPort } from "../../config/schema/formats";
 import { nodeAddress } from "../../config/schema/nodeAddress";
 import type { DeliveredFile } from "./delivery";
@@ -27,6 +28,7 @@ export function hostSettings(name: string, role: Role, plan: ClusterPlan, node?:
         ...(role === "master" && plan.etcd.topology === "stacked" ? snapshotSettings(plan) : {}),
         ...(role === "master" || node?.reset ? { RETAIN_DATA_DAYS: String(plan.retainDataDays) } : {}),
         ...(role === "load-balancer" ? {} : { RESET: node?.reset ? "yes" : "no", ...nodeSettings(plan, ignored) }),
+        ...(node?.nodeIp && hasBothFamilies(node.nodeIp) ? { NODE_IP: node.nodeIp } : {}),
         ...(plan.adopted ? { ADOPTED: "yes" } : {}),
         ...(role !== "load-balancer" && plan.pki.external ? { EXTERNAL_CA: "yes" } : {}),
         ...(role !== "load-balancer" && isRotated(plan.pki) ? { PKI_GENERATION: String(plan.pki.generation) } : {}),

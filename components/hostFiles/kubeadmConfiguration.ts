@@ -3,7 +3,7 @@ import { merge, type Tree } from "../../config/defaults/merge";
 import { unquoted, writeYaml } from "../../config/files/writeYaml";
 import type { NodeConfig } from "../../config/schema/cluster";
 import { kubeletFields, kubeProxyFields } from "../../config/schema/componentFields";
-import { nodeAddress } from "../../config/schema/nodeAddress";
+import { nodeAddress, nodeAddresses } from "../../config/schema/nodeAddress";
 import { withBooleanWords } from "../../config/validation/booleanWords";
 import { namedPreflightErrors } from "../../config/validation/preflightErrors";
 import { encryptionArguments } from "./encryptionConfiguration";
@@ -170,10 +170,10 @@ function kubeProxyConfiguration(plan: ClusterPlan): Tree {
 }
 
 function nodeRegistration(plan: ClusterPlan, host: NodeConfig): Tree {
-    const address = nodeAddress(host);
+    const addresses = nodeAddresses(host).join();
     const ignored = plan.kubeadm.ignorePreflightErrors;
     const kubeletExtraArgs = [
-        ...(address ? [{ name: "node-ip", value: address }] : []),
+        ...(addresses ? [{ name: "node-ip", value: addresses }] : []),
         ...(plan.cloudProvider ? [{ name: "cloud-provider", value: plan.cloudProvider }] : []),
     ];
     const own = {

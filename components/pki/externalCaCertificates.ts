@@ -5,6 +5,7 @@ import { parse } from "yaml";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { writeYaml } from "../../config/files/writeYaml";
 import type { NodeConfig } from "../../config/schema/cluster";
+import { byFamily } from "../../config/schema/families";
 import { hostAndPortOf, splitHostAndPort } from "../../config/schema/formats";
 import { minorOf } from "../../config/schema/kubernetesVersions";
 import { nodeAddress } from "../../config/schema/nodeAddress";
@@ -145,7 +146,7 @@ export class GivenCertificates {
             "kubernetes.default",
             "kubernetes.default.svc",
             `kubernetes.default.svc.${network.dnsDomain}`,
-            firstAddressOf(network.serviceSubnet),
+            firstAddressOf(byFamily(network.serviceSubnet).ipv4),
             nodeAddress(master) as string,
             splitHostAndPort(endpoint).host,
             ...(kubeadm.clusterConfiguration.apiServer?.certSANs ?? []),

@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import type { NodeConfig } from "../../config/schema/cluster";
-import { nodeAddress } from "../../config/schema/nodeAddress";
+import { nodeAddresses } from "../../config/schema/nodeAddress";
 import { validityHours } from "../../config/validation/certificateValidity";
 import type { DeliveredFile } from "../hostFiles/delivery";
 import { renderKubeconfig } from "../hostFiles/kubeconfig";
@@ -96,7 +96,7 @@ export class StepIdentities {
         if (adopted || !kubeadm.kubeletConfiguration.serverTLSBootstrap) {
             return pulumi.output([]);
         }
-        const serves = [node.name, nodeAddress(node) as string];
+        const serves = [node.name, ...nodeAddresses(node)];
         // kubelet requests a new one after 70 % of the validity at the earliest. Pulumi delivers one before that.
         const content = this.issue({ ...nodeSubject(node.name), serves }, 1.5).apply(
             ({ certificate, privateKey }) => `${certificate}${privateKey}`,

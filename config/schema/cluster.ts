@@ -8,13 +8,14 @@ import {
     kubernetesVersion,
     labelKey,
     labelValue,
+    nodeIp,
     nodeName,
     oneWord,
     packageVersion,
     sha256,
     url,
 } from "./formats";
-import { adoptField, hostFields, lostField, nodeIpField, resetField, ssh } from "./host";
+import { adoptField, hostFields, lostField, resetField, ssh } from "./host";
 import { kubeadm, kubeadmOfHost } from "./kubeadm";
 import { newestMinor, oldestMinor } from "./kubernetesVersions";
 import { loadBalancer, loadBalancerOfSeveral, virtualIp } from "./loadBalancer";
@@ -39,9 +40,11 @@ const node = z
     .strictObject({
         name: nodeName.describe("Name of the Node and of the host's resources in Pulumi."),
         ...hostFields,
-        nodeIp: nodeIpField.describe(
-            "Address that kubelet and API server announce. Default: `host` if it is an IP address; otherwise kubeadm chooses.",
-        ),
+        nodeIp: nodeIp
+            .optional()
+            .describe(
+                "Address that kubelet and API server announce. Default: `host` if it is an IP address; otherwise kubeadm chooses. For dual stack, a pair: `IPV4,IPV6`.",
+            ),
         labels: z
             .record(labelKey, labelValue)
             .meta({ examples: [{ "example.com/disk": "ssd" }] })

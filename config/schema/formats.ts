@@ -1,6 +1,7 @@
-import { isIP, isIPv4 } from "node:net";
+import { isIP, isIPv4, isIPv6 } from "node:net";
 import ipaddr from "ipaddr.js";
 import { z } from "zod";
+import { familyOf, hasBothFamilies, pairMistake } from "./families";
 import { hostKeyMistake } from "./hostKey";
 import { exampleVersion, isBuilt, minorOf, newestMinor, oldestMinor } from "./kubernetesVersions";
 
@@ -132,25 +133,20 @@ function withoutV(version: string): string {
     return version.replace(/^v/, "");
 }
 
-/** IPv4 network in CIDR notation; its address must be the network address. */
+/** IPv4 network in CIDR notation, or a pair with an IPv6 one. Their addresses must be the network addresses. */
 export const cidr = form({
-    pattern: /^[0-9]+\.[0-9]+\.[0-9]+\.[0-9]+\/[0-9]+$/,
-    accepts: (value) => isCidr(value) && ownAddress(value) === value.split("/")[0],
-    words: (value) => {
-        if (value.includes(",")) {
-            return "is more than one network; set one IPv4 network, because dual-stack is not supported yet";
-        }
-        if (value.includes(":")) {
-            return "is IPv6; only IPv4 networks are supported";
-        }
-        if (isIPv4(value)) {
-            return "has no prefix length; the form is ADDRESS/LENGTH";
-        }
-        return isCidr(value)
-            ? `is an address inside ${ownAddress(value)}/${value.split("/")[1]}; set that network`
-            : "is not an IPv4 network in CIDR notation (ADDRESS/LENGTH)";
-    },
+    pattern: /^[0-9]+\.[0-9]+\.[0-9]+\.[0-9]+\/[0-9]+(,[0-9a-fA-F:]+\/[0-9]+)?$/,
+    accepts: (value) => !networksMistake(value),
+    words: (value) => networksMistake(value) as string,
     example: "10.244.0.0/16",
+});
+
+/** IPv4 address, or a pair with an IPv6 one. */
+export const nodeIp = form({
+    pattern: /^[0-9]+\.[0-9]+\.[0-9]+\.[0-9]+(,[0-9a-fA-F:]+)?$/,
+    accepts: (value) => !addressesMistake(value),
+    words: (value) => addressesMistake(value) as string,
+    example: "192.0.2.11",
 });
 
 /** Domain name, in lower case. */
@@ -254,11 +250,36 @@ function isHostAddress(value: string): boolean {
     return isIP(value) !== 0 || (dnsName.test(name) && name.length <= 253 && !/(^|\.)\d+$/.test(name));
 }
 
-function isCidr(value: string): boolean {
-    const [address, length] = value.split("/");
-    return isIPv4(address) && /^([1-9]|[12]\d|3[0-2])$/.test(length);
+const networksMistake = (value: string) => pairMistake(value, "network") ?? mistakeInPair(value, networkMistake);
+
+const addressesMistake = (value: string) =>
+    pairMistake(value, "address") ??
+    mistakeInPair(value, (one) => (isAddress(one) ? undefined : `is not an ${familyOf(one)} address`));
+
+function mistakeInPair(value: string, mistakeOf: (one: string) => string | undefined): string | undefined {
+    const wrong = value.split(",").find(mistakeOf);
+    if (wrong === undefined) {
+        return undefined;
+    }
+    return hasBothFamilies(value) ? `has ${JSON.stringify(wrong)}, which ${mistakeOf(wrong)}` : mistakeOf(wrong);
 }
 
-function ownAddress(value: string): string {
-    return ipaddr.IPv4.networkAddressFromCIDR(value).toString();
+/** An IPv6 address must have neither a zone nor an IPv4 address in it: Go would refuse it, or take it for IPv4. */
+function isAddress(value: string): boolean {
+    return isIPv4(value) || (isIPv6(value) && !/[%.]/.test(value) && !ipaddr.IPv6.parse(value).isIPv4MappedAddress());
+}
+
+function networkMistake(value: string): string | undefined {
+    if (isAddress(value)) {
+        return "has no prefix length; the form is ADDRESS/LENGTH";
+    }
+    const [, address = "", length] = /^(.*)\/([1-9]\d*)$/.exec(value) ?? [];
+    const [kind, bits] = isIPv4(address) ? [ipaddr.IPv4, 32] : [ipaddr.IPv6, 128];
+    if (!isAddress(address) || Number(length) > bits) {
+        return `is not an ${familyOf(value)} network in CIDR notation (ADDRESS/LENGTH)`;
+    }
+    const own = kind.networkAddressFromCIDR(value).toString();
+    return own === ipaddr.parse(address).toString()
+        ? undefined
+        : `is an address inside ${own}/${length}; set that network`;
 }

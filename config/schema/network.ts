@@ -18,11 +18,11 @@ const cni = z
     .meta({ examples: [{ manifest: "./calico.yaml" }] });
 
 export const network = z.strictObject({
-    podSubnet: cidr.default("10.244.0.0/16").describe("IPv4 network of the pods."),
+    podSubnet: cidr.default("10.244.0.0/16").describe("IPv4 network of the pods. For dual stack, a pair: `IPV4,IPV6`."),
     serviceSubnet: cidr
         .meta({ examples: ["10.96.0.0/12"] })
         .default("10.96.0.0/12")
-        .describe("IPv4 network of the Services."),
+        .describe("IPv4 network of the Services. For dual stack, a pair: `IPV4,IPV6`."),
     dnsDomain: domain.default("cluster.local").describe("Domain of Services."),
     cni: cni
         .default("flannel")

@@ -1,6 +1,23 @@
 import { isIP } from "node:net";
+import { byFamily } from "./families";
 
-/** Returns the IP address at which other nodes reach a node; undefined if the configuration does not contain it. */
-export function nodeAddress(host: { host: string; nodeIp?: string }): string | undefined {
-    return host.nodeIp ?? (isIP(host.host) ? host.host : undefined);
+interface Addressed {
+    host: string;
+    nodeIp?: string;
+}
+
+/**
+ * Returns the IP address at which other nodes reach a node; undefined if the configuration does not contain it. With dual
+ * stack, that is the IPv4 address.
+ */
+export function nodeAddress({ host, nodeIp }: Addressed): string | undefined {
+    if (nodeIp !== undefined) {
+        return byFamily(nodeIp).ipv4;
+    }
+    return isIP(host) ? host : undefined;
+}
+
+/** Returns the addresses of a Node in all families, as far as the configuration contains them. */
+export function nodeAddresses(node: Addressed): string[] {
+    return (node.nodeIp ?? nodeAddress(node))?.split(",") ?? [];
 }

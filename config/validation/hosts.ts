@@ -1,7 +1,8 @@
 import { isIP, isIPv6 } from "node:net";
 import ipaddr from "ipaddr.js";
 import type { CompleteClusterConfig } from "../schema/cluster";
-import { nodeAddress } from "../schema/nodeAddress";
+import { hasBothFamilies } from "../schema/families";
+import { nodeAddresses } from "../schema/nodeAddress";
 import type { Mistake } from "./configError";
 import { placedHosts, placedLoadBalancers } from "./nodePaths";
 
@@ -53,11 +54,13 @@ function sharedAddresses(config: CompleteClusterConfig): Mistake[] {
         "each host needs a unique address",
     );
     const byAddress = shared(
-        nodes.flatMap(({ path, node }) => {
-            const address = nodeAddress(node);
-            const shown = node.nodeIp ?? `${address} (its host, because nodeIp is not set)`;
-            return address ? [{ path: `${path}.nodeIp`, shown, value: canonical(address) }] : [];
-        }),
+        nodes.flatMap(({ path, node }) =>
+            nodeAddresses(node).map((address) => ({
+                path: `${path}.nodeIp`,
+                shown: node.nodeIp ? address : `${address} (its host, because nodeIp is not set)`,
+                value: canonical(address),
+            })),
+        ),
         "each node needs a unique address at which the other nodes reach it",
         "192.0.2.11",
     );
@@ -89,9 +92,12 @@ function ownerOf(path: string): string {
 }
 
 function impossibleAddresses(config: CompleteClusterConfig): Mistake[] {
+    // dualStack.ts asks the nodes of such a cluster for both addresses.
+    const isAskedForPair = (path: string) =>
+        hasBothFamilies(config.network.podSubnet) && !path.startsWith("cluster.etcd");
     return placedHosts(config).flatMap(({ path, node }) => {
         if (!node.nodeIp) {
-            return isIPv6(node.host)
+            return isIPv6(node.host) && !isAskedForPair(path)
                 ? [
                       {
                           path: `${path}.nodeIp`,
@@ -101,16 +107,11 @@ function impossibleAddresses(config: CompleteClusterConfig): Mistake[] {
                   ]
                 : [];
         }
-        const kind = unreachable[ipaddr.parse(node.nodeIp).range()];
-        return kind
-            ? [
-                  {
-                      path: `${path}.nodeIp`,
-                      words: `"${node.nodeIp}" is ${kind} address, at which other nodes cannot reach this one`,
-                      example: "192.0.2.11",
-                  },
-              ]
-            : [];
+        return nodeAddresses(node).flatMap((address) => {
+            const kind = unreachable[ipaddr.parse(address).range()];
+            const words = `"${address}" is ${kind} address, at which other nodes cannot reach this one`;
+            return kind ? [{ path: `${path}.nodeIp`, words, example: "192.0.2.11" }] : [];
+        });
     });
 }
 

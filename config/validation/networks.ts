@@ -1,6 +1,7 @@
 import { isIP } from "node:net";
 import ipaddr from "ipaddr.js";
 import type { CompleteClusterConfig } from "../schema/cluster";
+import { type Family, familyOf } from "../schema/families";
 import { splitHostAndPort } from "../schema/formats";
 import type { Mistake } from "./configError";
 import { placedHosts, placedLoadBalancers } from "./nodePaths";
@@ -12,16 +13,32 @@ interface Network {
     subnet: string;
 }
 
+/** Sizes in each family. Source: kubeadm, app/constants, and app/apis/kubeadm/validation, ValidateNetworking */
+const families = {
+    IPv4: { bits: 32, ofNode: 24, pods: "10.244.0.0/16", services: "10.96.0.0/12", base: "10.0.0.0" },
+    IPv6: { bits: 128, ofNode: 64, pods: "fd00:10:244::/56", services: "fd00:10:96::/112", base: "fd00::" },
+} satisfies Record<Family, object>;
+
+const extraArgs = "cluster.kubeadm.clusterConfiguration.controllerManager.extraArgs";
+
 /** Finds networks that overlap each other, contain hosts, or have a size that kubeadm or Kubernetes refuses. */
 export function networkMistakes(config: CompleteClusterConfig): Mistake[] {
-    const pods = { path: "cluster.network.podSubnet", subnet: config.network.podSubnet };
-    const services = { path: "cluster.network.serviceSubnet", subnet: config.network.serviceSubnet };
+    const [pods, services] = (["podSubnet", "serviceSubnet"] as const).map((setting) =>
+        config.network[setting].split(",").map((subnet) => ({ path: `cluster.network.${setting}`, subnet })),
+    );
+    const isAllocated = argumentOf(config, "allocate-node-cidrs") !== "false";
     return [
-        ...overlapOf(pods, services),
-        ...[pods, services].flatMap((network) => hostsInside(config, network)),
-        ...serviceSize(services),
-        ...podSize(config, pods),
+        ...pods.flatMap((one) => services.flatMap((other) => overlapOf(one, other))),
+        ...[...pods, ...services].flatMap((network) => [...hostsInside(config, network), ...notRouted(network)]),
+        ...services.flatMap(serviceSize),
+        ...(isAllocated ? pods.flatMap((network) => podSize(config, network)) : withoutAllocation(config)),
     ];
+}
+
+function notRouted({ path, subnet }: Network): Mistake[] {
+    const range = ["fe80::/10", "ff00::/8"].find((one) => contains(one, addressOf(subnet)));
+    const words = `${subnet} is inside ${range}, which is for link-local or multicast addresses; use a part of fd00::/8, or of your own prefix`;
+    return range ? [{ path, words }] : [];
 }
 
 function overlapOf(pods: Network, services: Network): Mistake[] {
@@ -30,7 +47,10 @@ function overlapOf(pods: Network, services: Network): Mistake[] {
               {
                   path: pods.path,
                   words: `${pods.subnet} overlaps ${services.path} ${services.subnet}; they must not share addresses`,
-                  example: "10.244.0.0/16 and 10.96.0.0/12, the defaults",
+                  example:
+                      familyOf(pods.subnet) === "IPv4"
+                          ? "10.244.0.0/16 and 10.96.0.0/12, the defaults"
+                          : `${families.IPv6.pods} and ${families.IPv6.services}`,
                   comparedWith: [services.path],
               },
           ]
@@ -56,7 +76,7 @@ function addresses(config: CompleteClusterConfig): { path: string; address: stri
     const listed = [
         ...placedHosts(config).flatMap(({ path, node }) => [
             { path: `${path}.host`, address: node.host },
-            { path: `${path}.nodeIp`, address: node.nodeIp ?? "" },
+            ...(node.nodeIp ?? "").split(",").map((address) => ({ path: `${path}.nodeIp`, address })),
         ]),
         ...placedLoadBalancers(config).map(({ path, balancer }) => ({ path: `${path}.host`, address: balancer.host })),
         { path: "cluster.virtualIp.address", address: virtualIp?.address ?? "" },
@@ -67,69 +87,61 @@ function addresses(config: CompleteClusterConfig): { path: string; address: stri
 
 /** Checks kubeadm's limits: at least 10 addresses, and at most 2^20, which is what etcd can store. */
 function serviceSize({ path, subnet }: Network): Mistake[] {
+    const { bits, services: example } = families[familyOf(subnet)];
     const length = lengthOf(subnet);
-    if (length < 12) {
+    if (length < bits - 20) {
         return [
-            {
-                path,
-                words: `${subnet} is too large: kubeadm accepts no network larger than a /12`,
-                example: "10.96.0.0/12",
-            },
+            { path, words: `${subnet} is too large: kubeadm accepts no network larger than a /${bits - 20}`, example },
         ];
     }
-    return length > 28
-        ? [
-              {
-                  path,
-                  words: `${subnet} is too small: kubeadm needs at least 10 addresses, a /28`,
-                  example: "10.96.0.0/12",
-              },
-          ]
+    return length > bits - 4
+        ? [{ path, words: `${subnet} is too small: kubeadm needs at least 10 addresses, a /${bits - 4}`, example }]
         : [];
 }
 
-const nothingFor = (addon: string): Mistake => ({
-    path: "cluster.kubeadm.clusterConfiguration.controllerManager.extraArgs",
-    words: `allocate-node-cidrs "false" gives nodes no part of the pod network, but ${addon} (cluster.network.cni) needs one; remove the argument, or choose a different network plugin`,
-    comparedWith: ["cluster.network.cni"],
-});
+function argumentOf({ kubeadm }: CompleteClusterConfig, name: string): string | undefined {
+    return kubeadm.clusterConfiguration.controllerManager?.extraArgs?.filter((one) => one.name === name).pop()?.value;
+}
+
+function withoutAllocation({ network: { cni, cniValues } }: CompleteClusterConfig): Mistake[] {
+    const ciliumMode = valueAt(cniValues, ["ipam", "mode"]) ?? "kubernetes";
+    const words = `allocate-node-cidrs "false" gives nodes no part of the pod network, but ${cni} (cluster.network.cni) needs one; remove the argument, or choose a different network plugin`;
+    return cni === "flannel" || (cni === "cilium" && ciliumMode === "kubernetes")
+        ? [{ path: extraArgs, words, comparedWith: ["cluster.network.cni"] }]
+        : [];
+}
 
 /** Checks that the pod network has room for all nodes: kube-controller-manager gives each node a part of it. */
 function podSize(config: CompleteClusterConfig, { path, subnet }: Network): Mistake[] {
-    const { controllerManager } = config.kubeadm.clusterConfiguration;
-    const argument = (name: string) => controllerManager?.extraArgs?.filter((one) => one.name === name).pop()?.value;
-    if (argument("allocate-node-cidrs") === "false") {
-        const { cni, cniValues } = config.network;
-        const ciliumMode = valueAt(cniValues, ["ipam", "mode"]) ?? "kubernetes";
-        return cni === "flannel" || (cni === "cilium" && ciliumMode === "kubernetes") ? [nothingFor(cni)] : [];
-    }
-    const ofNode = Number(argument("node-cidr-mask-size-ipv4") ?? 24);
-    if (!Number.isInteger(ofNode) || ofNode < 1 || ofNode > 30) {
+    const family = families[familyOf(subnet)];
+    const name = `node-cidr-mask-size-${familyOf(subnet).toLowerCase()}`;
+    const ofNode = Number(argumentOf(config, name) ?? family.ofNode);
+    if (!Number.isInteger(ofNode) || ofNode < 1 || ofNode > family.bits - 2) {
         return [
             {
-                path: "cluster.kubeadm.clusterConfiguration.controllerManager.extraArgs",
-                words: `node-cidr-mask-size-ipv4 "${argument("node-cidr-mask-size-ipv4")}" is not a prefix length from 1 to 30`,
-                example: '{ name: node-cidr-mask-size-ipv4, value: "24" }',
+                path: extraArgs,
+                words: `${name} "${argumentOf(config, name)}" is not a prefix length from 1 to ${family.bits - 2}`,
+                example: `{ name: ${name}, value: "${family.ofNode}" }`,
             },
         ];
     }
     const length = lengthOf(subnet);
     const nodes = config.masters.length + config.workers.length;
-    const cut = `kube-controller-manager gives each node a /${ofNode} of it (controllerManager.extraArgs: node-cidr-mask-size-ipv4)`;
-    const comparedWith = ["cluster.kubeadm.clusterConfiguration.controllerManager.extraArgs"];
+    const cut = `kube-controller-manager gives each node a /${ofNode} of it (controllerManager.extraArgs: ${name})`;
+    const comparedWith = [extraArgs];
     if (length > ofNode) {
-        return [{ path, words: `${subnet} is too small: ${cut}`, example: "10.244.0.0/16", comparedWith }];
+        return [{ path, words: `${subnet} is too small: ${cut}`, example: family.pods, comparedWith }];
     }
     if (ofNode - length > 16) {
         const words = `${subnet} is too large: ${cut}, and kubeadm accepts at most 65536 of these, a /${ofNode - 16}`;
-        return [{ path, words, example: `10.0.0.0/${ofNode - 16}`, comparedWith }];
+        return [{ path, words, example: `${family.base}/${ofNode - 16}`, comparedWith }];
     }
     return nodes > 2 ** (ofNode - length)
         ? [
               {
                   path,
                   words: `${subnet} is too small for ${nodes} nodes: ${cut}, which is enough for ${2 ** (ofNode - length)}`,
-                  example: `10.0.0.0/${ofNode - Math.max(8, Math.ceil(Math.log2(2 * nodes)))}`,
+                  example: `${family.base}/${ofNode - Math.max(8, Math.ceil(Math.log2(2 * nodes)))}`,
                   comparedWith: [...comparedWith, "cluster.masters", "cluster.workers"],
               },
           ]

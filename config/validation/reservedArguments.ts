@@ -81,7 +81,6 @@ const ownedArguments: Record<string, Record<string, Owner>> = {
         "node-cidr-mask-size": {
             words: "use node-cidr-mask-size-ipv4, which kubeadm reads; both together are refused",
         },
-        "node-cidr-mask-size-ipv6": { words: "the networks of the cluster are IPv4" },
         "cluster-name": { words: "use clusterConfiguration.clusterName" },
         "secure-port": probed("10257"),
         "bind-address": onLoopback,

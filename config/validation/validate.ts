@@ -8,6 +8,7 @@ import { anonymousMistakes } from "./anonymousRequests";
 import { auditMistakes } from "./audit";
 import type { Mistake } from "./configError";
 import { countMistakes, masterMistakes } from "./counts";
+import { dualStackMistakes } from "./dualStack";
 import { encryptionMistakes } from "./encryption";
 import { endpointMistakes } from "./endpoint";
 import { etcdMistakes } from "./etcd";
@@ -88,6 +89,7 @@ function comparisons(config: CompleteClusterConfig, count: number | undefined): 
         ...hostMistakes(config),
         ...taintMistakes(config),
         ...networkMistakes(config),
+        ...dualStackMistakes(config),
         ...endpointMistakes(config),
         ...loadBalancerMistakes(config),
         ...initMistakes(config),

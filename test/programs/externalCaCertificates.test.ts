@@ -7,7 +7,8 @@ import { parse } from "yaml";
 import { initConfiguration } from "../../components/hostFiles/kubeadmConfiguration";
 import { planCluster } from "../../config/clusterPlan";
 import { kubeadmPath } from "../../toolchain/locate";
-import { externalCa, smallCluster } from "../support/configs/examples";
+import { dualStackCluster } from "../support/configs/dualStack";
+import { externalCa } from "../support/configs/examples";
 import { type Registered, register } from "../support/engine/register";
 
 /** Resources of certificate requests by the name that kubeadm uses. */
@@ -31,9 +32,9 @@ describe("certificates for a master with user-provided CAs", () => {
     let resources: Registered[];
     before(async () => {
         const local = { serverCertSANs: ["etcd.example.com"], peerCertSANs: ["192.0.2.99"] };
-        const config = smallCluster({
+        const config = dualStackCluster({
             endpoint: "api.example.com:6443",
-            network: { serviceSubnet: "172.30.0.0/16", dnsDomain: "example.internal" },
+            network: { serviceSubnet: "172.30.0.0/16,fd00:30::/112", dnsDomain: "example.internal" },
             pki: { external: externalCa },
             kubeadm: {
                 clusterConfiguration: {

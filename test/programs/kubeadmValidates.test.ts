@@ -12,7 +12,9 @@ import {
     workerJoinConfiguration,
 } from "../../components/hostFiles/kubeadmConfiguration";
 import { type ClusterPlan, planCluster } from "../../config/clusterPlan";
+import { check } from "../../config/validation/validate";
 import { kubeadmPath } from "../../toolchain/locate";
+import { dualStackCluster, withNodeMask } from "../support/configs/dualStack";
 import { everyKubeadmSetting } from "../support/configs/everyKubeadmSetting";
 import { hostKey, labPlan, otherCluster, smallCluster } from "../support/configs/examples";
 
@@ -39,6 +41,7 @@ describe("'kubeadm config validate'", () => {
     const plans: Record<string, ClusterPlan> = {
         "the defaults": planCluster(smallCluster()),
         "the lab": labPlan(),
+        "dual stack": planCluster(dualStackCluster()),
         "other networks, one master reached by name": planCluster(otherCluster()),
         "every setting of kubeadm, patches, hosts of their own": planCluster(everyKubeadmSetting()),
     };
@@ -84,5 +87,32 @@ describe("'kubeadm config validate'", () => {
         assert.equal(judged("10.244.0.0/16", "10.96.0.0/28"), "ok");
         assert.match(judged("10.244.0.0/16", "10.96.0.0/29"), /too small, the minimum is 10/);
         assert.match(judged("10.244.0.0/16", "10.0.0.0/11"), /too large; for 32-bit addresses, the mask must be >= 12/);
+    });
+
+    it("accepts the same sizes of IPv6 networks as this program", () => {
+        const cases: [pods: number, ofNode: number, services: number, isAccepted: boolean][] = [
+            [48, 64, 108, true],
+            [47, 64, 108, false],
+            [65, 64, 108, false],
+            [104, 120, 124, true],
+            [56, 64, 107, false],
+            [56, 64, 125, false],
+        ];
+        const plan = planCluster(dualStackCluster());
+        for (const [pods, ofNode, services, isAccepted] of cases) {
+            const network = {
+                podSubnet: `10.244.0.0/16,fd00::/${pods}`,
+                serviceSubnet: `10.96.0.0/12,fd01::/${services}`,
+            };
+            const kubeadm = withNodeMask(String(ofNode));
+            const changed = {
+                ...plan,
+                network: { ...plan.network, ...network },
+                kubeadm: { ...plan.kubeadm, ...kubeadm },
+            };
+            const ofKubeadm = judgement(initConfiguration(changed, plan.masters[0]));
+            const own = check(dualStackCluster({ network, kubeadm }), undefined);
+            assert.deepEqual([ofKubeadm === "ok", "config" in own], [isAccepted, isAccepted], ofKubeadm);
+        }
     });
 });

@@ -3,6 +3,7 @@ import { type BadConfig, host, withAdopted, withSetting } from "./badConfig";
 import { badEtcd } from "./badEtcd";
 import { badExternalCas } from "./badExternalCas";
 import { badLoadBalancers } from "./badLoadBalancers";
+import { badDualStack } from "./dualStack";
 import { hostKey, smallCluster } from "./examples";
 
 /** The small cluster with changed settings of its first master. */
@@ -111,6 +112,7 @@ export const badConfigs: Record<string, BadConfig[]> = {
             ],
         }),
     ],
+    "dual-stack": badDualStack,
     networks: [
         withNetwork("no length of the prefix", { podSubnet: "10.244.0.0" }),
         withNetwork("an address inside of the network", { podSubnet: "10.244.0.1/16" }),
