@@ -1,5 +1,6 @@
 import { merge, type Tree } from "../../config/defaults/merge";
 import type { ClusterConfig } from "../../config/schema/cluster";
+import { hasBothFamilies } from "../../config/schema/families";
 import { nodeName } from "../../config/schema/formats";
 import type { Target } from "./target";
 
@@ -7,7 +8,7 @@ export interface Host {
     role: "master" | "worker" | "load-balancer";
     target: Target;
     /** What the host says about itself, once it was asked. */
-    told?: { name: string; addresses: string[] };
+    told?: { name: string; addresses: string[]; ipv6?: string[] };
     /** Its Node, if it is in the cluster that is adopted. */
     node?: { name: string; address: string };
 }
@@ -21,14 +22,15 @@ export function configurationOf(hosts: Host[], settings: Tree, otherNodes: strin
     const others = ["masters", "workers", "loadBalancers"].flatMap(listed).map((entry) => String(entry?.name));
     const names = namesOf(hosts, [...others, ...otherNodes]);
     // A login in `ssh` would also be that of the servers in the settings.
-    const { loadBalancer, etcd, ssh } = settings as Record<string, Tree | undefined>;
+    const { loadBalancer, etcd, ssh, network } = settings as Record<string, Tree | undefined>;
+    const isDualStack = hasBothFamilies(String(network?.podSubnet));
     const hasServers = others.length > 0 || loadBalancer?.host || etcd?.hosts || ssh?.bastion;
     const common = hasServers ? {} : { ...shared(hosts, "user"), ...shared(hosts, "port") };
     const entries = (role: Host["role"]): Tree[] =>
         hosts.flatMap((host, index) => {
             const { host: address, ...login } = host.target;
             const own = Object.entries(login).filter(([key]) => !(key in common));
-            const nodeIp = nodeIpOf(host, index);
+            const nodeIp = isDualStack && role !== "load-balancer" ? pairOf(host, index) : nodeIpOf(host, index);
             const entry = {
                 name: names[index],
                 host: address,
@@ -67,6 +69,15 @@ function nodeIpOf({ target, told, node }: Host, index: number): string | undefin
         return node?.address ?? (told?.addresses.includes(target.host) ? target.host : told?.addresses[0]);
     }
     return `255.254.${index >> 8}.${index & 255}`;
+}
+
+/** If the host has no IPv6 address, the check of the configuration says so. */
+function pairOf(host: Host, index: number): string | undefined {
+    const { target, told } = host;
+    const own = told ? (told.ipv6 ?? []) : [`2001:2::${(index + 1).toString(16)}`];
+    const ipv4 = nodeIpOf(host, index);
+    const ipv6 = own.find((address) => address === target.host) ?? own[0];
+    return ipv4 && ipv6 ? `${ipv4},${ipv6}` : ipv4;
 }
 
 /** A Node keeps its name. Other hosts get their own if it is valid and no other host has it, or else m1, w1, lb1 … */

@@ -59,7 +59,11 @@ export class Survey {
         }
         return request.hosts.map((host, index) => ({
             ...host,
-            told: host.told ?? { name: all(names[index], "name")[0] ?? "", addresses: all(names[index], "address") },
+            told: host.told ?? {
+                name: all(names[index], "name")[0] ?? "",
+                addresses: all(names[index], "address"),
+                ipv6: all(names[index], "ipv6"),
+            },
         }));
     }
 
