@@ -57,9 +57,10 @@ refuse_cloned_machine() {
     "give this host a new machine-id ('rm /etc/machine-id && systemd-machine-id-setup') and restart it"
 }
 
-# kubelet_runs_elsewhere ADDRESS: checks whether a kubelet answers there, and this host does not have the address.
+# kubelet_runs_elsewhere ADDRESSES: checks whether a kubelet answers at the first one, and this host does not have it.
 kubelet_runs_elsewhere() {
-  [[ -n $1 && " $(hostname -I) " != *" $1 "* ]] && timeout 3 bash -c ": </dev/tcp/$1/10250" 2>>"$STEP_LOG"
+  local address=${1%% *}
+  [[ -n $address && " $(hostname -I) " != *" $address "* ]] && timeout 3 bash -c ": </dev/tcp/$address/10250" 2>>"$STEP_LOG"
 }
 
 node_listed() { kubectl --kubeconfig "$discovery" --request-timeout=10s get node "$NODE_NAME" >/dev/null 2>&1; }

@@ -11,6 +11,7 @@ set -euo pipefail
 . "$STEP_LIB/node/backup-files.sh"
 . "$STEP_LIB/node/containerd.sh"
 . "$STEP_LIB/node/containerd-version.sh"
+. "$STEP_LIB/node/dual-stack.sh"
 . "$STEP_LIB/node/host-check.sh"
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/node.sh"
@@ -35,6 +36,7 @@ set_up_kernel() {
   printf '%s\n' overlay br_netfilter >/etc/modules-load.d/kubeadm-ha.conf
   run modprobe --all overlay br_netfilter || die "the kernel modules overlay and br_netfilter could not be loaded"
   printf '%s = 1\n' net.ipv4.ip_forward net.bridge.bridge-nf-call-iptables net.bridge.bridge-nf-call-ip6tables >/etc/sysctl.d/90-kubeadm-ha.conf
+  ipv6_forwarding_settings >>/etc/sysctl.d/90-kubeadm-ha.conf
   run sysctl --load /etc/sysctl.d/90-kubeadm-ha.conf
 }
 
@@ -96,6 +98,7 @@ if [ "$CONTAINERD_UPGRADE" != yes ]; then refuse_old_containerd; fi
 refuse_unfinished_containerd_upgrade
 wipe_or_refuse
 refuse_other_role
+refuse_other_node_ip
 refuse_topology_change
 if [ "$ROLE" = master ]; then
   . "$STEP_LIB/control-plane/way-back.sh"

@@ -21,6 +21,7 @@ present_settings() {
     if [ -e /etc/kubeadm-ha/nginx.conf ]; then printf '%s\t%s\n' /etc/kubeadm-ha/nginx.conf "$(sed 's/ down;/;/' /etc/kubeadm-ha/nginx.conf | sha256sum | cut -d' ' -f1)"; fi
     grep -H '^ *server:' $kubernetes/{admin,controller-manager,kubelet,scheduler,super-admin}.conf | sed 's/: *server: */\t/'
     grep -H . /proc/sys/net/{ipv4/ip_forward,bridge/bridge-nf-call-iptables} | tr : '\t'
+    if grep -q '^net.ipv6' /etc/sysctl.d/90-kubeadm-ha.conf; then grep -H . /proc/sys/net/ipv6/conf/all/forwarding | tr : '\t'; fi
     for program in kubeadm kubectl kubelet; do stat --dereference --printf '%n\t%s %Y\n' "$(type -P "$program")"; done
     true
   } 2>/dev/null | sort

@@ -7,6 +7,7 @@
 readonly lib_host_check=1
 . "$STEP_LIB/core/finding.sh"
 . "$STEP_LIB/core/version.sh"
+. "$STEP_LIB/node/dual-stack.sh"
 . "$STEP_LIB/node/foreign-files.sh"
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/next-boot.sh"
@@ -47,6 +48,7 @@ check_new_host() {
   check_size
   check_cgroups
   check_ports
+  check_ipv6
   check_etcd_data
 }
 

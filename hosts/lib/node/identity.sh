@@ -85,9 +85,10 @@ refuse_other_address() {
 # A worker has its address in an argument of kubelet.
 refuse_other_worker_address() {
   has_joined && [ "${ADOPTED:-no}" != yes ] || return 0
-  refuse_other_address "$(sed -n 's/.*--node-ip=\([^ "]*\).*/\1/p' /var/lib/kubelet/kubeadm-flags.env 2>/dev/null)" \
-    "$(configured_argument /etc/kubeadm-ha/join.yaml node-ip)"
+  refuse_other_address "$(kubelet_node_ip)" "$(configured_argument /etc/kubeadm-ha/join.yaml node-ip | tr -d '"')"
 }
+
+kubelet_node_ip() { sed -n 's/.*--node-ip=\([^ "]*\).*/\1/p' /var/lib/kubelet/kubeadm-flags.env 2>/dev/null; }
 
 # configured_argument FILE NAME: prints the value of an extra argument in a configuration file of kubeadm.
 configured_argument() { sed -n "/name: $2\$/{n;s/^ *value: *//p}" "$1"; }
