@@ -1,5 +1,6 @@
 import { connect as connectTo, type Socket } from "node:net";
 import { type AnyAuthMethod, Client, type ClientChannel, type ConnectConfig } from "ssh2";
+import { hostAndPortOf } from "../../config/schema/formats";
 import { fingerprint, parseHostKey } from "../../config/schema/hostKey";
 import { agentOf, type Connection } from "./connection";
 import { RefusedLogin, silentFailure, withGreeting } from "./loginFailure";
@@ -61,7 +62,7 @@ export class SshClient {
             }
             const other = fingerprint({ type: expected.type, key: shown });
             const words = `shows ${expected.type} ${other}, expected was ${fingerprint(expected)}`;
-            throw new Error(`ssh: host key mismatch: ${to.host}:${to.port ?? 22} ${words}`);
+            throw new Error(`ssh: host key mismatch: ${hostAndPortOf(to.host, to.port ?? 22)} ${words}`);
         }
     }
 

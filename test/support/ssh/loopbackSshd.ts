@@ -14,7 +14,8 @@ export class LoopbackSshd {
     /** @param settings lines of sshd_config that take precedence */
     static async start(keys: KeyFolder, ...settings: string[]): Promise<LoopbackSshd> {
         const port = await freePort("127.0.0.1");
-        const common = `ListenAddress 127.0.0.1:${port}
+        const common = `Port ${port}
+ListenAddress 127.0.0.1
 HostKey ${keys.path("host")}
 AuthorizedKeysFile ${keys.path("authorized")}
 PidFile none
