@@ -48,6 +48,7 @@ export const subjects: Record<string, string[]> = {
     cisProfile: ["cli/cis", "hosts/cis", "config/defaults/cisProfile.ts"],
     cluster: ["hosts/steps", "hosts/lib/load-balancer", "components/cluster", "components/nodes"],
     drift: ["hosts/lib/core/record.sh", "hosts/status", "cli/status", "components/hostReport"],
+    dualStack: ["hosts/lib/node/dual-stack.sh", "components/addons/flannel.ts", "cli/verify", "hosts/verify"],
     encryption: [
         "hosts/lib/control-plane/encryption.sh",
         "hosts/steps/encrypt-again.sh",

@@ -22,6 +22,7 @@ export const scenarios: Record<string, string> = {
     addons: "Charts and manifests in `addons`, `cloudProvider`, and a refused and a confirmed removal of the network",
     drift: "Changes by hand are reported and undone",
     verify: "`verify` names the node with a blocked tunnel, a wrong MTU or no kube-proxy, and dead DNS",
+    dualStack: "Pods, Services and DNS in IPv4 and IPv6, SSH over IPv6, a reboot, and a worker that leaves",
     leadership: "etcd's leadership moves while clients write",
     recover: "Restore a snapshot, and recover from a lost quorum",
     snapshots: "Snapshots in S3, and the loss of all hosts",
