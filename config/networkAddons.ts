@@ -1,5 +1,5 @@
 // What each network add-on needs of the hosts, leaves on them, and runs in the cluster, with its default settings.
-// hosts/lib/node/network-addons.sh has the same links, chains and workloads; a test compares the two.
+// hosts/lib/node/network-addons.sh has the same links, chains, files and workloads; a test compares the two.
 // Sources:
 // - flannel: components/addons/flannel.ts, and flannel-io/flannel, Documentation/backends.md
 // - Calico: projectcalico/calico, manifests/calico.yaml and calico-vxlan.yaml, felix/config/config_params.go,
@@ -31,6 +31,8 @@ export interface NetworkAddon {
     nftTables: string[];
     /** Its file in /etc/cni/net.d. */
     cniFile: string;
+    /** Its other files and folders on a node. */
+    files: string[];
     /** The DaemonSet that runs on every node. Its name tells which add-on a cluster or a manifest has. */
     agent: Workload;
     /** Its other workloads, of which an installation may have only some. */
@@ -47,6 +49,7 @@ export const networkAddons: Record<NetworkAddonName, NetworkAddon> = {
         chains: ["FLANNEL-"],
         nftTables: [],
         cniFile: "10-flannel.conflist",
+        files: ["/run/flannel"],
         agent: { kind: "DaemonSet", name: "kube-flannel-ds", namespaces: ["kube-flannel", "kube-system"] },
         controllers: [],
     },
@@ -57,6 +60,14 @@ export const networkAddons: Record<NetworkAddonName, NetworkAddon> = {
         chains: ["cali-"],
         nftTables: ["calico", "calico-arp"],
         cniFile: "10-calico.conflist",
+        files: [
+            "/etc/cni/net.d/calico-kubeconfig",
+            "/opt/cni/bin/calico",
+            "/opt/cni/bin/calico-ipam",
+            "/run/calico",
+            "/var/lib/calico",
+            "/var/log/calico",
+        ],
         agent: { kind: "DaemonSet", name: "calico-node", namespaces: calicoNamespaces },
         controllers: [
             { kind: "Deployment", name: "calico-kube-controllers", namespaces: calicoNamespaces },
@@ -70,6 +81,7 @@ export const networkAddons: Record<NetworkAddonName, NetworkAddon> = {
         chains: ["CILIUM_", "OLD_CILIUM_"],
         nftTables: [],
         cniFile: "05-cilium.conflist",
+        files: ["/opt/cni/bin/cilium-cni", "/run/cilium"],
         agent: { kind: "DaemonSet", name: "cilium", namespaces: ["kube-system"] },
         controllers: [{ kind: "Deployment", name: "cilium-operator", namespaces: ["kube-system"] }],
     },

@@ -69,7 +69,7 @@ keep_unknown_files() {
   local files
   files=$(files_in /etc/kubernetes/manifests /etc/cni/net.d | grep -vxFf "$foreign_files" \
     | grep -v -e '/\(kube-apiserver\|kube-controller-manager\|kube-scheduler\|etcd\)\.yaml$' \
-    | grep -vxF "$(printf '/etc/cni/net.d/%s\n' "${addon_cni_files[@]}")") || return 0
+    | grep -vxF "$(printf '/etc/cni/net.d/%s\n' "${addon_cni_files[@]}" && printf '%s\n' "${addon_files[@]}")") || return 0
   pack_files "$removed_files" <<<"$files"
   say "removes these files, with a backup in $removed_files: ${files//$'\n'/ }"
 }

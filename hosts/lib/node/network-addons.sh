@@ -14,6 +14,11 @@ readonly addon_links=(
 readonly addon_chains=(FLANNEL- cali- CILIUM_ OLD_CILIUM_)
 readonly addon_nft_tables=(calico calico-arp)
 readonly addon_cni_files=(10-flannel.conflist 10-calico.conflist 05-cilium.conflist)
+readonly addon_files=(
+  /run/flannel
+  /etc/cni/net.d/calico-kubeconfig /opt/cni/bin/{calico,calico-ipam} /run/calico /var/lib/calico /var/log/calico
+  /opt/cni/bin/cilium-cni /run/cilium
+)
 # NAMESPACE/KIND/NAME
 readonly addon_workloads=(
   {kube-flannel,kube-system}/daemonset/kube-flannel-ds
@@ -24,6 +29,21 @@ readonly addon_workloads=(
 remove_pod_links() {
   local link
   for link in "${addon_links[@]}"; do ip link delete "$link" 2>/dev/null || true; done
+}
+
+# A blackhole route would swallow a block of pod addresses in the host's next cluster. An IP set can go only after the
+# rules that use it. Source: projectcalico/calico, DefaultRouteProto and IPSetNamePrefix in felix
+remove_calico_routes_and_sets() {
+  local family name
+  [ -d /var/lib/calico ] || return 0
+  for family in -4 -6; do ip "$family" route flush proto 80 2>/dev/null || true; done
+  for name in $(ipset list -name 2>/dev/null | grep '^cali[46]'); do ipset destroy "$name" 2>/dev/null || true; done
+}
+
+# Calico and Cilium mount the host's control groups in their folders, and rm must not descend into those.
+remove_addon_files() {
+  umount /run/calico/cgroup /run/cilium/cgroupv2 2>/dev/null || true
+  rm -rf --one-file-system "${addon_files[@]}" 2>/dev/null || true
 }
 
 # Detaches the programs that Cilium has attached with pinned BPF links. Before Linux 6.6, those on network links are tc

@@ -75,9 +75,10 @@ reset_node() {
 remove_node_files() {
   run systemctl stop kubelet || true
   remove_pods
+  remove_stuck_pods
   remove_own_data
   rm -rf /etc/kubernetes/{manifests,pki,tmp,files} /etc/kubernetes/*.conf /var/lib/kubelet/pki \
-    /var/lib/kubelet/config.yaml /var/lib/kubelet/kubeadm-flags.env /etc/cni/net.d/* /run/flannel \
+    /var/lib/kubelet/config.yaml /var/lib/kubelet/kubeadm-flags.env /etc/cni/net.d/* \
     /etc/systemd/system/kubelet.service.d/20-kubeadm-ha-etcd.conf
   run systemctl daemon-reload || true
   remove_markers
@@ -85,7 +86,21 @@ remove_node_files() {
   unpin_addon_programs
   remove_pod_links
   clear_packet_rules
+  remove_calico_routes_and_sets
+  remove_addon_files
 }
+
+# containerd keeps a pod, with its network namespace and link, until the network's plugin has released it. Calico's
+# cannot without the API server. So a network that has nothing to release takes its place.
+remove_stuck_pods() {
+  [ -n "$(crictl pods --quiet 2>/dev/null)" ] || return 0
+  mkdir -p /etc/cni/net.d
+  rm -rf /etc/cni/net.d/*
+  echo '{"cniVersion": "0.3.1", "name": "reset", "plugins": [{"type": "loopback"}]}' >/etc/cni/net.d/reset.conflist
+  within 10 removes_all_pods || log_line "some stopped pods could not be removed; continues with them"
+}
+
+removes_all_pods() { remove_pods && [ -z "$(crictl pods --quiet 2>/dev/null)" ]; }
 
 # Called only while kubelet is stopped, because it would start the pods again.
 clear_pod_network() {

@@ -17,6 +17,7 @@ describe("network add-ons on hosts", () => {
             chains: all.flatMap(({ chains }) => chains),
             nft_tables: all.flatMap(({ nftTables }) => nftTables),
             cni_files: all.map(({ cniFile }) => cniFile),
+            files: all.flatMap(({ files }) => files.map((file) => host.relocate(file))),
             workloads: all
                 .flatMap(({ agent, controllers }) => [agent, ...controllers])
                 .flatMap(({ kind, name, namespaces }) =>
