@@ -30,6 +30,12 @@ const upgradeCode = [
     "components/cluster/upgradeOrder.ts",
 ];
 
+const networkAddonCode = [
+    "test/cluster/networkPolicies.ts",
+    "hosts/lib/node/network-addons.sh",
+    "hosts/lib/node/packet-rules.sh",
+];
+
 /** The code that each test is about, in addition to the test itself. A change there makes its last result stale. */
 export const subjects: Record<string, string[]> = {
     snapshots: [
@@ -44,7 +50,9 @@ export const subjects: Record<string, string[]> = {
     adoptContainerd: ["hosts/lib/packages/containerd-upgrade.sh", "hosts/lib/node/containerd.sh"],
     adoptOthers: ["hosts/lib/adoption"],
     aptUpgrade: ["hosts/lib/packages"],
+    calico: [...networkAddonCode, "components/addons/calico.ts"],
     certificates: ["hosts/lib/certificates/renewal.sh", "components/pki"],
+    cilium: [...networkAddonCode, "components/addons/cilium.ts", "components/addons/chart.ts"],
     cisProfile: ["cli/cis", "hosts/cis", "config/defaults/cisProfile.ts"],
     cluster: ["hosts/steps", "hosts/lib/load-balancer", "components/cluster", "components/nodes"],
     drift: ["hosts/lib/core/record.sh", "hosts/status", "cli/status", "components/hostReport"],

@@ -20,6 +20,8 @@ export const scenarios: Record<string, string> = {
     upgradeTakenBack: "Go back after one or two masters were upgraded",
     settings: "Change settings of the control plane, kubelet and containerd. Failing ones are rolled back",
     addons: "Charts and manifests in `addons`, `cloudProvider`, and a refused and a confirmed removal of the network",
+    calico: "[Calico](network.md#test-calico-and-cilium), built from its source: policies across nodes, growth, leaving and joining again",
+    cilium: "The same with Cilium, with and without kube-proxy",
     drift: "Changes by hand are reported and undone",
     verify: "`verify` names the node with a blocked tunnel, a wrong MTU or no kube-proxy, and dead DNS",
     dualStack: "Pods, Services and DNS in IPv4 and IPv6, SSH over IPv6, a reboot, and a worker that leaves",

@@ -8,14 +8,14 @@ import type { Chart } from "./chart";
 
 /** Source of both, and of the names of the values: cilium/charts, CNAME and cilium-1.20.0.tgz */
 const repository = "https://helm.cilium.io";
-const version = "1.20.0";
+export const ciliumVersion = "1.20.0";
 
 /** Cilium's chart, with values that fit the cluster. Its agents take their addresses from the Nodes. */
 export function cilium(plan: ClusterPlan): Chart & { values: Tree } {
     const { cniSource, cniValues = {} } = plan.network;
     const source = cniSource
-        ? { chart: cniSource, version: /^oci:\/\/.*\/[^:@/]+$/.test(cniSource) ? version : undefined }
-        : { chart: "cilium", repository, version };
+        ? { chart: cniSource, version: /^oci:\/\/.*\/[^:@/]+$/.test(cniSource) ? ciliumVersion : undefined }
+        : { chart: "cilium", repository, version: ciliumVersion };
     return {
         ...source,
         name: "cilium",

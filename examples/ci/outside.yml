@@ -1,5 +1,5 @@
 # Tests once a week what this project needs from the internet: all downloads of the toolchain, and the official package
-# repositories on each distribution. It also creates a cluster on the runner.
+# repositories on each distribution. It also creates clusters on the runner: with flannel, Calico and Cilium.
 # Copy this file to .github/workflows/outside.yml in a fork of this repository.
 name: outside
 on:
@@ -59,3 +59,22 @@ jobs:
         with:
           node-version: 22.24.0
       - run: sudo env "PATH=$PATH" npm start
+
+  # Runs each add-on from its makers' manifest or chart, with their images.
+  network-policies:
+    strategy:
+      fail-fast: false
+      matrix:
+        addon: [calico, cilium]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 22.24.0
+      - run: sudo env "PATH=$PATH" npm run test:long -- "$ADDON"
+        env:
+          ADDON: ${{ matrix.addon }}
