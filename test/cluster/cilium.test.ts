@@ -7,8 +7,9 @@ const capabilities = {
     cleanCiliumState: ["NET_ADMIN", "SYS_ADMIN"],
 };
 
-// The agent sets two sysctls that belong to the whole machine. Without `privileged`, it uses its host's /proc/sys/kernel,
-// where the precaution has put plain files in their place. The chart mounts cgroup2 in the host's cgroup namespace.
+// The agent sets two sysctls that belong to the whole machine. Without `privileged`, it mounts its host's /proc/sys/kernel,
+// which is writable in a pod although it is read-only on the host. So the precaution puts plain files in their place.
+// The chart mounts cgroup2 in the host's cgroup namespace.
 // Source: cilium/cilium, pkg/datapath/loader/base.go, and templates/cilium-agent/daemonset.yaml in the chart
 const cilium: AddonInLab = {
     cni: "cilium",
