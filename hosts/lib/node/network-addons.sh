@@ -42,7 +42,7 @@ remove_calico_routes_and_sets() {
 
 # Calico and Cilium mount the host's control groups in their folders, and rm must not descend into those.
 remove_addon_files() {
-  umount /run/calico/cgroup /run/cilium/cgroupv2 2>/dev/null || true
+  umount --lazy /run/calico/cgroup /run/cilium/cgroupv2 2>/dev/null || true
   rm -rf --one-file-system "${addon_files[@]}" 2>/dev/null || true
 }
 
