@@ -29,13 +29,15 @@ leads_to_this_cluster() {
   curl --silent --noproxy '*' --max-time 5 --cacert "$cluster_ca" --connect-to "::$address:$port" --output /dev/null "https://kubernetes/readyz"
 }
 
-# Prints what keepalived does not accept in a configuration. Its status says nothing: version 2.2.7 always ends with 143. It
-# also names the folder of peers if there are none, which is no mistake.
+# Prints what keepalived does not accept in a configuration. Its status says nothing: version 2.2.7 always ends with 143. A
+# single load balancer has no peers, which is no mistake. keepalived then names their folder, and from 2.2.8 on also says that it
+# uses multicast. Source: keepalived, vrrp_complete_instance in keepalived/vrrp/vrrp.c
 mistakes_in() {
-  local log=/run/kubeadm-ha/keepalived-mistakes
+  local log=/run/kubeadm-ha/keepalived-mistakes expected=(-e "Config files missing '$peers/")
+  if [ -z "$(peer_addresses)" ]; then expected+=(-e 'without any unicast peers'); fi
   rm -f "$log"
   keepalived --config-test="$log" --use-file="$1" >/dev/null 2>&1 || true
-  { grep -v "Config files missing '$peers/" "$log" || true; } 2>/dev/null
+  { grep -vF "${expected[@]}" "$log" || true; } 2>/dev/null
 }
 
 # If a firewall drops the packets of the load balancer that has the address, keepalived takes it, too.
