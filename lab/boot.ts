@@ -5,14 +5,18 @@ import type { Outcome } from "./run";
 /** Boot time after which a host counts as faulty. A busy machine boots eight hosts at once in a few seconds. */
 const bootLimitMs = 90_000;
 
-/** Resolves when an SSH server answers at the address, or when `givenUp` aborts. */
-export async function sshAnswers(address: string, givenUp: AbortSignal): Promise<void> {
-    const deadline = Date.now() + bootLimitMs;
-    while (!(await greets(address)) && !givenUp.aborted) {
+/**
+ * Resolves when an SSH server answers at the address, or when `givenUp` aborts.
+ * `slowness`: the host gets this many times the usual time.
+ */
+export async function sshAnswers(address: string, givenUp: AbortSignal, slowness: number): Promise<void> {
+    const limitMs = bootLimitMs * slowness;
+    const deadline = Date.now() + limitMs;
+    while (!(await greets(address, 1000 * slowness)) && !givenUp.aborted) {
         if (Date.now() > deadline) {
-            throw new Error(`${address} does not answer on port 22 after ${bootLimitMs / 1000} s.`);
+            throw new Error(`${address} does not answer on port 22 after ${limitMs / 1000} s.`);
         }
-        await sleep(50);
+        await sleep(50 * slowness);
     }
 }
 
@@ -33,14 +37,14 @@ export async function bootResult(ssh: (command: string) => Promise<Outcome>): Pr
     return units.length > 0 ? `${state}: ${units.join(", ")} failed` : state;
 }
 
-function greets(address: string): Promise<boolean> {
+function greets(address: string, limitMs: number): Promise<boolean> {
     return new Promise((resolve) => {
         const socket = connect({ host: address, port: 22 });
         const finish = (result: boolean) => {
             socket.destroy();
             resolve(result);
         };
-        socket.setTimeout(1000, () => finish(false));
+        socket.setTimeout(limitMs, () => finish(false));
         socket.on("error", () => finish(false));
         socket.on("close", () => finish(false));
         socket.on("data", (data) => finish(data.toString().startsWith("SSH-")));

@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { slownessOf } from "./labFolder";
 import { addressOf, labHostNames } from "./labHosts";
 import { run } from "./run";
 
@@ -14,8 +15,12 @@ export async function makeIdentities(folder: string, subnet: string): Promise<vo
     );
     await Promise.all(keys.filter((key) => !existsSync(key.file)).map((key) => makeKey(key.file, key.owner)));
     writeFileSync(join(folder, "known_hosts"), knownHosts(folder, subnet));
-    writeFileSync(join(folder, "ssh_config"), sshConfig(folder, subnet));
     writeFileSync(join(folder, "etc-hosts"), etcHosts(subnet));
+}
+
+/** Writes the configuration of ssh for all possible hosts. Their time limits depend on the kind of their disks. */
+export function writeSshConfig(folder: string, subnet: string): void {
+    writeFileSync(join(folder, "ssh_config"), sshConfig(folder, subnet));
 }
 
 /** Returns a host's public key as in known_hosts: "ssh-ed25519 AAAA…". */
@@ -40,7 +45,11 @@ function knownHosts(folder: string, subnet: string): string {
 }
 
 function sshConfig(folder: string, subnet: string): string {
-    const hosts = labHostNames.map((host) => `Host ${host}\n    HostName ${addressOf(host, subnet)}`);
+    const hosts = labHostNames.flatMap((host) => [
+        `Host ${host}`,
+        `    HostName ${addressOf(host, subnet)}`,
+        `    ConnectTimeout ${5 * slownessOf(folder, host)}`,
+    ]);
     return lines([
         ...hosts,
         "Host *",
@@ -49,7 +58,6 @@ function sshConfig(folder: string, subnet: string): string {
         "    IdentitiesOnly yes",
         `    UserKnownHostsFile "${join(folder, "known_hosts")}"`,
         "    StrictHostKeyChecking yes",
-        "    ConnectTimeout 5",
     ]);
 }
 

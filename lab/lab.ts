@@ -5,23 +5,25 @@ import { dirname, join } from "node:path";
 import { stateFolder } from "../toolchain/projectState";
 import { bootResult, sshAnswers } from "./boot";
 import { finishedBundles } from "./bundles";
-import { hostKeyOf, makeIdentities } from "./identity";
+import { hostKeyOf, makeIdentities, writeSshConfig } from "./identity";
 import { raiseKernelLimits, restoreKernelLimits } from "./kernelLimits";
 import {
     equipFolder,
+    type HostSystem,
     type LabRecord,
     madeHosts,
     makeDisk,
     readRecord,
     runScript,
     scriptEnvironment,
+    slownessOf,
 } from "./labFolder";
 import { addressOf, defaultHosts, labHostNames } from "./labHosts";
 import { cutPower, type HostPlace, initOf, shutDown, switchOn } from "./power";
 import { isLabAlive, isSupervised, memoryOf } from "./processes";
 import { locked, register, registrationOf, removeIfEmpty, tidyRegistry, unregister } from "./registry";
 import { requireLabMachine } from "./requirements";
-import { type DebianRelease, debianReleases } from "./rootfs";
+import { debianReleases } from "./rootfs";
 import { type Outcome, outcomeOf } from "./run";
 
 export interface LabHost {
@@ -99,17 +101,17 @@ export class Lab {
      * Switches hosts on and waits until each has booted. Can be repeated: running hosts stay on, missing ones are
      * created, and new bundles in the cache appear on all hosts. First removes what is left of a lab of this name that
      * no longer runs, even if it belongs to another checkout.
-     * `debian`: release of Debian for hosts that are created.
+     * `system`: for hosts that are created.
      */
     async up(
         hosts: string[] = defaultHosts,
         say: Say = () => {},
-        debian: DebianRelease = debianReleases[0],
+        system: HostSystem = debianReleases[0],
     ): Promise<void> {
         for (const host of hosts) {
             addressOf(host, ""); // throws on an unknown name before anything changes
         }
-        requireLabMachine(this.folder);
+        requireLabMachine(this.folder, system);
         await this.locked(say, async () => {
             await this.takeOver(say);
             const record = await this.claim();
@@ -121,8 +123,9 @@ export class Lab {
                 await runScript("shelve.sh", [version, folder], this.folder, record);
             }
             for (const host of hosts) {
-                makeDisk(this.folder, record, host, debian);
+                makeDisk(this.folder, record, host, system);
             }
+            writeSshConfig(this.folder, record.subnet);
             await Promise.all(hosts.map((host) => this.boot(host, say)));
         });
     }
@@ -233,7 +236,8 @@ export class Lab {
             return;
         }
         const over = new AbortController();
-        await Promise.race([sshAnswers(address, over.signal), ...failed]).finally(() => over.abort());
+        const answers = sshAnswers(address, over.signal, slownessOf(this.folder, host));
+        await Promise.race([answers, ...failed]).finally(() => over.abort());
         const result = await bootResult((command) => this.ssh(host, command, { check: false }));
         say(`${host} ${address} ${result}`);
     }

@@ -22,6 +22,23 @@ export interface LabRecord {
     subnet: string;
 }
 
+/** What a new host gets: a release of Debian on the machine's kernel, or a virtual machine with its own kernel. */
+export type HostSystem = DebianRelease | "vm";
+
+/** Returns the name of the piece with the root file system. */
+export function pieceOf(system: HostSystem): string {
+    return system === "vm" ? "lab-vm" : `lab-rootfs@${system}`;
+}
+
+function isVirtualMachine(folder: string, host: string): boolean {
+    return existsSync(join(folder, "hosts", host, "vm"));
+}
+
+/** Returns the factor for the host's time limits: an emulated CPU is slow. */
+export function slownessOf(folder: string, host: string): number {
+    return isVirtualMachine(folder, host) ? 10 : 1;
+}
+
 /** Returns the lab's record, or undefined before its first `up`. */
 export function readRecord(folder: string): LabRecord | undefined {
     const file = join(folder, "lab.json");
@@ -45,7 +62,7 @@ export function madeHosts(folder: string): string[] {
 }
 
 /** Creates an empty disk for a host that has none. It keeps its root file system: a newer one needs a new disk. */
-export function makeDisk(folder: string, { name, subnet }: LabRecord, host: string, debian: DebianRelease): void {
+export function makeDisk(folder: string, { name, subnet }: LabRecord, host: string, system: HostSystem): void {
     const own = join(folder, "hosts", host);
     const rootfs = join(own, "rootfs");
     if (existsSync(join(own, "address"))) {
@@ -55,12 +72,21 @@ export function makeDisk(folder: string, { name, subnet }: LabRecord, host: stri
                     `Remove the lab, then create it again: npm run lab -- down --lab ${name}`,
             );
         }
+        if (system === "vm" && !isVirtualMachine(folder, host)) {
+            throw new Error(
+                `${host} exists in the lab "${name}" already, and is not a virtual machine. ` +
+                    `Use another host, or remove the lab first: npm run lab -- down --lab ${name}`,
+            );
+        }
         return;
     }
     for (const part of ["upper", "work", "root", "run", "data/containerd", "data/etcd", "data/kubelet"]) {
         mkdirSync(join(own, part), { recursive: true });
     }
-    symlinkSync(join(pieceFolder(`lab-rootfs@${debian}`), "root"), rootfs);
+    symlinkSync(join(pieceFolder(pieceOf(system)), "root"), rootfs);
+    if (system === "vm") {
+        writeFileSync(join(own, "vm"), "");
+    }
     writeFileSync(join(own, "address"), `${addressOf(host, subnet)}\n`);
 }
 

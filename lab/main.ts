@@ -2,10 +2,12 @@ import { Command, Option } from "commander";
 import { ensure } from "../toolchain/ensure";
 import { runMain } from "../toolchain/runMain";
 import { Lab } from "./lab";
+import { type HostSystem, pieceOf } from "./labFolder";
 import { defaultHosts, labHostNames } from "./labHosts";
 import { requireLabMachine } from "./requirements";
 import { type DebianRelease, debianReleases } from "./rootfs";
 import { statusTable } from "./statusTable";
+import { labVmImage } from "./vmImage";
 
 const program = new Command("npm run lab --")
     .description(
@@ -20,21 +22,27 @@ function withOptions(command: Command): Command {
         "--debian <release>",
         `for 'up': Debian on hosts that are created (default: ${debianReleases[0]})`,
     );
+    const vm = new Option("--vm", "for 'up': hosts that are created are virtual machines with their own kernel; slow");
     return command
         .option("--lab <name>", 'a different lab than "dev", with its own addresses (default: $KUBEADM_HA_LAB)')
-        .addOption(debian.choices(debianReleases.map(String)));
+        .addOption(debian.choices(debianReleases.map(String)))
+        .addOption(vm);
 }
 
 function command(
     usage: string,
     summary: string,
-    run: (lab: Lab, args: string[], debian: DebianRelease) => Promise<void>,
+    run: (lab: Lab, args: string[], system: HostSystem) => Promise<void>,
 ): Command {
     return withOptions(program.command(usage).description(summary)).action(function (this: Command) {
-        const { lab, debian = debianReleases[0] } = this.optsWithGlobals();
-        return lab === ""
-            ? this.error("error: --lab needs a name")
-            : run(Lab.open(lab), this.args, Number(debian) as DebianRelease);
+        const { lab, debian, vm } = this.optsWithGlobals();
+        if (lab === "") {
+            this.error("error: --lab needs a name");
+        }
+        if (vm && debian && debian !== labVmImage.version) {
+            this.error(`error: a virtual machine has Debian ${labVmImage.version}; leave out --debian or --vm`);
+        }
+        return run(Lab.open(lab), this.args, vm ? "vm" : (Number(debian ?? debianReleases[0]) as DebianRelease));
     });
 }
 
@@ -42,10 +50,13 @@ withOptions(program);
 command(
     "up [hosts...]",
     `switch hosts on and wait until they have booted (default: ${defaultHosts.join(" ")})`,
-    async (lab, hosts, debian) => {
-        requireLabMachine(lab.folder); // before a root file system is made, which takes minutes
-        await ensure(`lab-rootfs@${debian}`);
-        await lab.up(hosts.length > 0 ? hosts : defaultHosts, say, debian);
+    async (lab, hosts, system) => {
+        if (system === "vm" && hosts.length === 0) {
+            throw new Error("Name the host, because each virtual machine needs a core: npm run lab -- up w2 --vm");
+        }
+        requireLabMachine(lab.folder, system); // before a root file system is made, which takes minutes
+        await ensure(pieceOf(system));
+        await lab.up(hosts.length > 0 ? hosts : defaultHosts, say, system);
     },
 );
 command("status", "list the hosts and their state", async (lab) => say(describe(lab)));

@@ -3,6 +3,7 @@ import { closeSync, openSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { contentOf } from "./contentOf";
+import { slownessOf } from "./labFolder";
 import { belongsTo, isSupervised } from "./processes";
 
 /** Signal for a clean power-off in systemd: SIGRTMIN+4, which has no name in Node. */
@@ -60,7 +61,7 @@ export async function cutPower(place: HostPlace): Promise<void> {
 
 /** Shuts the host down cleanly, like its power button. */
 export async function shutDown(place: HostPlace): Promise<void> {
-    await signalUntilOff(place, powerOffSignal, shutdownLimitMs);
+    await signalUntilOff(place, powerOffSignal, shutdownLimitMs * slownessOf(place.folder, place.host));
 }
 
 /**

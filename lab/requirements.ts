@@ -1,10 +1,21 @@
 import { ensureTools } from "../toolchain/buildTools";
+import type { HostSystem } from "./labFolder";
 import { Machine } from "./machine";
 
 /** Throws an error if this machine cannot run a lab. Installs missing tools. */
-export function requireLabMachine(folder: string): void {
+export function requireLabMachine(folder: string, system?: HostSystem): void {
     refuseMachine(labProblems(new Machine(), folder));
     ensureTools(["filefrag", "ip", "nsenter", "ssh", "ssh-keygen"]);
+    if (system === "vm") {
+        requireEmulator();
+    }
+}
+
+function requireEmulator(): void {
+    if (process.arch !== "x64") {
+        throw new Error(`A virtual machine needs an amd64 machine, and this is ${process.arch}. Leave out --vm.`);
+    }
+    ensureTools(["qemu-system-x86_64"]);
 }
 
 /** Throws one error that lists all problems, if there are any. */

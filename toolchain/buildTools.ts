@@ -37,6 +37,7 @@ const tools = {
     mmdebstrap: { package: "mmdebstrap", shownBy: "mmdebstrap" },
     nsenter: { package: "util-linux", shownBy: "nsenter" },
     "pkg-config": { package: "pkgconf", shownBy: "pkg-config" },
+    "qemu-system-x86_64": { package: "qemu-system-x86", shownBy: "qemu-system-x86_64" },
     shellcheck: { package: "shellcheck", shownBy: "shellcheck" },
     ssh: { package: "openssh-client", shownBy: "ssh" },
     "ssh-agent": { package: "openssh-client", shownBy: "ssh-agent" },

@@ -1,4 +1,5 @@
 import { labRootfs } from "../lab/rootfs";
+import { labVmImage } from "../lab/vmImage";
 import { goPiece } from "./go";
 import { bundle, earlierBundles } from "./kubernetes/bundle";
 import { kubernetesE2e } from "./kubernetes/kubernetesE2e";
@@ -22,6 +23,7 @@ export const pieces: Piece[] = [
     ...neededPieces,
     ...earlierBundles,
     ...labRootfs.slice(1),
+    labVmImage,
     versitygw,
     ...languages,
     openstackPlugin,

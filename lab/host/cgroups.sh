@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Sourced: control groups of a host and of its supervisor, in every hierarchy of the machine.
-# Tested on cgroup v1 with an empty cgroup2 tree at unified. For machines with cgroup v2 only, just boot and power-off
-# were tested, on a tree without controllers.
+# Tested on cgroup v1 with an empty cgroup2 tree at unified. On a machine with cgroup v2 only, one host without a cluster
+# is tested (test/cluster/virtualMachine.test.ts).
 cgroup_mount=/sys/fs/cgroup
 
 only_cgroup2() { [[ -e $cgroup_mount/cgroup.controllers ]]; }

@@ -4,10 +4,11 @@
 # shellcheck source-path=SCRIPTDIR
 source "$(dirname "${BASH_SOURCE[0]}")/names.sh"
 source "$(dirname "${BASH_SOURCE[0]}")/cgroups.sh"
+source "$(dirname "${BASH_SOURCE[0]}")/identity.sh"
 host=$1
 folder=$(host_folder "$host")
 root=$folder/root
-trap 'exit 3' ERR # tells the supervisor that the host did not start to boot
+trap 'exit "$init_failed"' ERR
 
 # Kernel settings that kubelet writes. Each host gets its own files in their place.
 private_sysctls=(
@@ -115,16 +116,10 @@ mount_shelf() {
   mount -o remount,bind,ro "$root/media/kubeadm-ha"
 }
 
-# Places the host's name, addresses and keys. The lab's first `up` creates them, and they stay the same.
-place_identity() {
+place_names() {
   hostname "$host"
-  echo "$host" >"$root/etc/hostname"
-  cp "$LAB_FOLDER/etc-hosts" "$root/etc/hosts"
+  place_identity "$host" "$root"
   echo "nameserver $gateway" >"$root/etc/resolv.conf" # no DNS server runs there: names come from /etc/hosts
-  install -m 600 "$LAB_FOLDER/keys/$host" "$root/etc/ssh/ssh_host_ed25519_key"
-  install -m 644 "$LAB_FOLDER/keys/$host.pub" "$root/etc/ssh/ssh_host_ed25519_key.pub"
-  install -m 600 "$LAB_FOLDER/id_ed25519.pub" "$root/root/.ssh/authorized_keys"
-  install -m 600 -o 1000 -g 1000 "$LAB_FOLDER/id_ed25519.pub" "$root/home/lab/.ssh/authorized_keys"
 }
 
 # Gives modprobe the kernel's modules, or a list of built-in ones if the machine has no folder of modules.
@@ -158,7 +153,7 @@ become_host() {
 
 [[ ${2:-} == in-cgroup-namespace ]] || enter_cgroup_namespace
 mount_disk
-place_identity
+place_names
 place_kernel_modules
 mount_proc
 mount_sys

@@ -27,6 +27,6 @@ lose_unwritten() {
 # Drops the data while all processes are frozen, because running ones would write more. This must happen before the
 # kill: after that the overlay is unmounted, which writes all data to the disk.
 freeze "$lab_cgroup/$1"
-lose_unwritten
+is_vm "$1" || lose_unwritten # a virtual machine loses its own page cache
 processes_in "$lab_cgroup/$1" | xargs --no-run-if-empty kill -KILL 2>/dev/null || true
 thaw "$lab_cgroup/$1"

@@ -7,9 +7,6 @@ source "$(dirname "${BASH_SOURCE[0]}")/network.sh"
 host=$1
 folder=$(host_folder "$host")
 address=$(<"$folder/address")
-# Exit statuses of unshare: 128 + the signal with which the kernel ends a PID namespace (SIGHUP, SIGINT); 1 if init was
-# killed (2.38 fails to kill itself in the same way; later versions may succeed: 137); or the status of init.sh.
-readonly rebooted=129 powered_off=130 init_failed=3
 
 note() { echo "$(date '+%F %T') $*"; }
 
@@ -21,8 +18,12 @@ if ! flock --timeout 5 9; then
   exit 1
 fi
 
-# If this process is killed, unshare is killed too, and with it the host's init.
+# If this process is killed, its child is killed too, and with it the host's init or QEMU.
 run_host() {
+  if is_vm "$host"; then
+    setpriv --pdeathsig KILL nsenter --net="/run/netns/$switch_netns" "$LAB_FOLDER/scripts/vm.sh" "$host" </dev/null 9>&-
+    return
+  fi
   setpriv --pdeathsig KILL \
     nsenter --net="/run/netns/$(host_netns "$host")" \
     unshare --mount --propagation slave --uts --ipc --pid --fork --kill-child \
@@ -45,7 +46,7 @@ boot_until_off() {
   local status thawing
   while true; do
     make_cgroup "$lab_cgroup/$host"
-    plug_in "$host" "$address"
+    if is_vm "$host"; then unplug "$host"; else plug_in "$host" "$address"; fi # vm.sh has its own kind of cable
     : >"$folder/run/console.log"
     note "on"
     thaw_when_dying 9>&- &
