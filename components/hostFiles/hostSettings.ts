@@ -28,7 +28,7 @@ export function hostSettings(name: string, role: Role, plan: ClusterPlan, node?:
         ...(role === "master" && plan.etcd.topology === "stacked" ? snapshotSettings(plan) : {}),
         ...(role === "master" || node?.reset ? { RETAIN_DATA_DAYS: String(plan.retainDataDays) } : {}),
         ...(role === "load-balancer" ? {} : { RESET: node?.reset ? "yes" : "no", ...nodeSettings(plan, ignored) }),
-        ...(node?.nodeIp && hasBothFamilies(node.nodeIp) ? { NODE_IP: node.nodeIp } : {}),
+        ...(node?.nodeIp && hasBothFamilies(node.nodeIp) ? { DUAL_STACK_IPS: node.nodeIp } : {}),
         ...(plan.adopted ? { ADOPTED: "yes" } : {}),
         ...(role !== "load-balancer" && plan.pki.external ? { EXTERNAL_CA: "yes" } : {}),
         ...(role !== "load-balancer" && isRotated(plan.pki) ? { PKI_GENERATION: String(plan.pki.generation) } : {}),

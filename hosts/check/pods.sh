@@ -15,7 +15,7 @@ tell_pod_facts() {
 
 list_routes() {
   ip -4 route show
-  if [ -n "${NODE_IP:-}" ]; then ip -6 route show 2>/dev/null || true; fi
+  if [ -n "${DUAL_STACK_IPS:-}" ]; then ip -6 route show 2>/dev/null || true; fi
 }
 
 # The file that pods and CoreDNS get. Source: kubeadm, app/componentconfigs/kubelet_unix.go, mutateResolverConfig
@@ -32,7 +32,7 @@ resolv_conf() {
 # Add-ons add rules to iptables' chain FORWARD, so its policy does not matter. But a packet must pass each table of nftables.
 forwarding_blockers() {
   local command
-  for command in iptables ${NODE_IP:+ip6tables}; do
+  for command in iptables ${DUAL_STACK_IPS:+ip6tables}; do
     "$command" --list-rules FORWARD 2>/dev/null | awk -v of="$command" '/^-A FORWARD -j (DROP|REJECT)/ { print "a rule in the chain FORWARD of " of; exit }' || true
   done
   nft list chains 2>/dev/null | awk '

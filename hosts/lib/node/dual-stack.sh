@@ -1,5 +1,6 @@
 # shellcheck shell=bash
-# What a node of a dual-stack cluster needs of its host. Only such a node has NODE_IP: "IPV4,IPV6".
+# What a node of a dual-stack cluster needs of its host. Only such a node has DUAL_STACK_IPS: "IPV4,IPV6".
+# Steps inherit the login's variables, so a common name such as NODE_IP would not do.
 
 [[ -v lib_dual_stack ]] && return
 readonly lib_dual_stack=1
@@ -8,7 +9,7 @@ readonly lib_dual_stack=1
 
 readonly ipv6_settings=/proc/sys/net/ipv6/conf
 
-is_dual_stack() { [ -n "${NODE_IP:-}" ]; }
+is_dual_stack() { [ -n "${DUAL_STACK_IPS:-}" ]; }
 
 link_with() { ip -oneline address show to "$1" 2>/dev/null | awk 'NR == 1 { print $2 }'; }
 
@@ -16,7 +17,7 @@ link_with() { ip -oneline address show to "$1" 2>/dev/null | awk 'NR == 1 { prin
 check_ipv6() {
   local ipv4 ipv6 link other
   is_dual_stack || return 0
-  IFS=, read -r ipv4 ipv6 <<<"$NODE_IP"
+  IFS=, read -r ipv4 ipv6 <<<"$DUAL_STACK_IPS"
   if [ ! -d "$ipv6_settings" ]; then
     finding red "IPv6 is off in the kernel, and the cluster is dual-stack" "boot the host without ipv6.disable=1"
   elif command -v ip >/dev/null; then
@@ -31,14 +32,17 @@ check_ipv6() {
 
 # Prints lines for sysctl.d. With forwarding, the kernel drops the routes from router advertisements and ignores new ones,
 # unless accept_ra is 2. So the links that accept them now get that first. Pods' links must not: a pod could send one.
+# On a node that has joined, a link that does not forward may be a pod's.
 # Source: Linux, Documentation/networking/ip-sysctl.rst, accept_ra and forwarding
 ipv6_forwarding_settings() {
-  local folder
+  local folder line
   is_dual_stack || return 0
   for folder in "$ipv6_settings"/*; do
+    line="net/ipv6/conf/${folder##*/}/accept_ra = 2" # with slashes, because names may contain dots
     case ${folder##*/}:$(cat "$folder"/{accept_ra,forwarding} 2>/dev/null | tr -d '\n') in
       all:* | default:* | lo:*) ;;
-      *:10 | *:2?) echo "net/ipv6/conf/${folder##*/}/accept_ra = 2" ;; # with slashes, because names may contain dots
+      *:2?) echo "$line" ;;
+      *:10) has_joined || echo "$line" ;;
     esac
   done
   printf 'net.ipv6.conf.%s.forwarding = 1\n' all default
@@ -47,5 +51,5 @@ ipv6_forwarding_settings() {
 # The manifests of a master have only its IPv4 address.
 refuse_other_node_ip() {
   is_dual_stack && has_joined || return 0
-  refuse_other_address "$(kubelet_node_ip)" "$NODE_IP"
+  refuse_other_address "$(kubelet_node_ip)" "$DUAL_STACK_IPS"
 }

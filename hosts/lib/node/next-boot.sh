@@ -67,7 +67,7 @@ later_sysctl_files() {
 # The last value counts. net.ipv4.conf.all.forwarding is another name of net.ipv4.ip_forward.
 check_boot_sysctls() {
   local files file key keys='net.ipv4.ip_forward net.bridge.bridge-nf-call-iptables'
-  if [ -n "${NODE_IP:-}" ] || grep -qs '^net.ipv6.conf.all.forwarding' /etc/sysctl.d/90-kubeadm-ha.conf; then keys+=' net.ipv6.conf.all.forwarding'; fi
+  if [ -n "${DUAL_STACK_IPS:-}" ]; then keys+=' net.ipv6.conf.all.forwarding'; fi
   mapfile -t files < <(later_sysctl_files)
   awk -F = -v keys=" $keys " '
     {

@@ -31,9 +31,9 @@ describe("a dual-stack cluster", () => {
     });
 
     it("tells its hosts both addresses, and an IPv4 cluster nothing new", () => {
-        assert.match(hostSettings("m1", "master", plan, m1).content, /^NODE_IP='192.0.2.11,2001:db8::11'$/m);
+        assert.match(hostSettings("m1", "master", plan, m1).content, /^DUAL_STACK_IPS='192.0.2.11,2001:db8::11'$/m);
         const ipv4 = planCluster(smallCluster({ masters: [{ name: "m1", host: "m1.example", nodeIp: "192.0.2.11" }] }));
-        assert.doesNotMatch(hostSettings("m1", "master", ipv4, ipv4.masters[0]).content, /NODE_IP/);
+        assert.doesNotMatch(hostSettings("m1", "master", ipv4, ipv4.masters[0]).content, /DUAL_STACK_IPS/);
     });
 
     it("reaches all its networks without a proxy", () => {

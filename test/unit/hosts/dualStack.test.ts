@@ -4,9 +4,10 @@ import { join } from "node:path";
 import { HostFolder } from "../../support/hostFolder";
 
 describe("the host of a dual-stack node", () => {
-    const env = { NODE_IP: "192.0.2.11,2001:db8::11" };
+    const env = { DUAL_STACK_IPS: "192.0.2.11,2001:db8::11" };
     let host: HostFolder;
-    const run = (script: string, variables = env) => host.run(["node/dual-stack"], script, { env: variables });
+    const run = (script: string, variables: Record<string, string> = env) =>
+        host.run(["node/dual-stack"], script, { env: variables });
 
     before(() => {
         host = new HostFolder();
@@ -29,9 +30,16 @@ describe("the host of a dual-stack node", () => {
         ]);
     });
 
-    it("is neither changed nor checked in an IPv4 cluster", () => {
+    it("lets no pod's link accept them if a node's forwarding was switched off", () => {
+        host.write("proc/sys/net/ipv6/conf/eth0/accept_ra", "2\n");
+        host.write("proc/sys/net/ipv6/conf/veth1/forwarding", "0\n");
+        const { stdout } = run("has_joined() { true; }; ipv6_forwarding_settings");
+        assert.deepEqual(stdout.match(/[\w.]+(?=\/accept_ra)/g), ["eth0", "eth0.5"]);
+    });
+
+    it("is neither changed nor checked in an IPv4 cluster, even if its logins have a variable NODE_IP", () => {
         const all = "ipv6_forwarding_settings; check_ipv6; refuse_other_node_ip";
-        assert.deepEqual(run(all, { NODE_IP: "" }), { status: 0, stdout: "", stderr: "" });
+        assert.deepEqual(run(all, { NODE_IP: "192.0.2.11" }), { status: 0, stdout: "", stderr: "" });
     });
 
     it("needs IPv6, and both addresses on one interface", () => {
@@ -60,7 +68,7 @@ describe("the host of a dual-stack node", () => {
             host.write("var/lib/kubelet/kubeadm-flags.env", `KUBELET_KUBEADM_ARGS="--node-ip=${nodeIp}"\n`);
             return run(`has_joined() { true; }; die() { echo "$1"; exit 1; }; refuse_other_node_ip`);
         };
-        assert.equal(outcome(env.NODE_IP).status, 0);
+        assert.equal(outcome(env.DUAL_STACK_IPS).status, 0);
         for (const other of ["192.0.2.11", "192.0.2.11,2001:db8::12"]) {
             assert.match(outcome(other).stdout, /the address of this host cannot be changed/);
         }
