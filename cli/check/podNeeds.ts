@@ -2,6 +2,7 @@ import ipaddr from "ipaddr.js";
 import { wordsOf } from "../../components/hostReport/hostAnswer";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { namedAddon } from "../../config/networkAddons";
+import { familyOf } from "../../config/schema/families";
 import type { Finding } from "../findings";
 import type { HostReport } from "./report";
 
@@ -28,7 +29,7 @@ export function podNeedsOf({ facts }: HostReport, { network }: ClusterPlan): Fin
             ]),
         ),
         ...wordsOf(facts.unrouted).map((subnet): [string, string] => [
-            `has no route to the Services (${subnet}), so the network add-on would not reach the API server`,
+            `has no route to the Services (${subnet}), so ${familyOf(subnet) === "IPv4" ? "the network add-on would not reach the API server" : "the host and pods in its network would not reach them over IPv6"}`,
             "add a default route, or one for this network through any interface",
         ]),
         ...(facts["forwarding-blocked"] ?? "")

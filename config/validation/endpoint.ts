@@ -1,7 +1,7 @@
-import { isIP } from "node:net";
+import { isIP, isIPv4, isIPv6 } from "node:net";
 import type { CompleteClusterConfig } from "../schema/cluster";
 import { apiServerPort, hostAndPortOf, splitHostAndPort } from "../schema/formats";
-import { nodeAddress } from "../schema/nodeAddress";
+import { nodeAddresses } from "../schema/nodeAddress";
 import type { Mistake } from "./configError";
 import { placedLoadBalancers, placedNodes } from "./nodePaths";
 
@@ -51,7 +51,9 @@ export function endpointWarnings(config: CompleteClusterConfig): string[] {
     }
     const { host, port } = splitHostAndPort(config.endpoint);
     const balanced = balancedAddress(config);
-    if (balanced && isIP(host) && isIP(balanced.host) && host !== balanced.host) {
+    // SSH may reach the load balancer over IPv6, and the nodes over IPv4.
+    const mayBeSameHost = isIPv4(host) && isIPv6(balanced?.host ?? "");
+    if (balanced && isIP(host) && isIP(balanced.host) && host !== balanced.host && !mayBeSameHost) {
         return [
             `cluster.endpoint: ${config.endpoint} is not the address of the load balancer, ${balanced.host}; this works only if it forwards to the load balancer`,
         ];
@@ -75,7 +77,7 @@ function takenPort(config: CompleteClusterConfig): Mistake[] {
         .filter(({ balancer }) => balancer.port === apiServerPort)
         .flatMap(({ path, balancer }) =>
             config.masters
-                .filter((master) => [master.host, nodeAddress(master)].includes(balancer.host))
+                .filter((master) => [master.host, ...nodeAddresses(master)].includes(balancer.host))
                 .map((master) => ({
                     path: balancer.master ? "cluster.virtualIp.port" : `${path}.port`,
                     words: `6443 on ${balancer.host} is used by the API server of master ${master.name}; set a different port or host for the load balancer`,
@@ -134,5 +136,5 @@ function disagreement(config: CompleteClusterConfig): Mistake[] {
 }
 
 function nodeAt(config: CompleteClusterConfig, host: string) {
-    return placedNodes(config).find(({ node }) => [node.host, nodeAddress(node)].includes(host));
+    return placedNodes(config).find(({ node }) => [node.host, ...nodeAddresses(node)].includes(host));
 }

@@ -23,7 +23,8 @@ describe("check of what pods need of a new node", () => {
         [{ "name-servers": "127.0.0.1" }, [/has only name servers on loopback, so CoreDNS would not run/]],
         [{ "name-servers": "1.1.1.1 127.0.0.1" }, [/has a name server on loopback, so CoreDNS may /]],
         [{ "name-servers": "" }, [/has no name server/]],
-        [{ unrouted: "10.96.0.0/12" }, [/has no route to the Services/]],
+        [{ unrouted: "10.96.0.0/12" }, [/has no route to the Services .* would not reach the API server/]],
+        [{ unrouted: "fd00:10:96::/112" }, [/has no route to the Services .* would not reach them over IPv6/]],
         [{ "forwarding-blocked": "one chain,another" }, [/^one chain drops forwarded/, /^another drops forwarded/]],
         [{ vxlan: "missing" }, [/no module vxlan, which flannel uses/]],
     ];

@@ -1,4 +1,5 @@
 import { strict as assert } from "node:assert";
+import { X509Certificate } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import { calico, containersOf } from "../../../components/addons/calico";
 import { cilium } from "../../../components/addons/cilium";
@@ -15,7 +16,8 @@ import { changeMistakes, changeWarnings, settingsRecord } from "../../../config/
 import { valueAt } from "../../../config/validation/settingPath";
 import { calicoLike } from "../../support/addonFiles";
 import { dualStackCluster, withNodeMask } from "../../support/configs/dualStack";
-import { smallCluster } from "../../support/configs/examples";
+import { hostKey, smallCluster } from "../../support/configs/examples";
+import { register } from "../../support/engine/register";
 
 describe("a dual-stack cluster", () => {
     const planOf = (changes?: Partial<ClusterConfig>) => planCluster(dualStackCluster(changes));
@@ -34,6 +36,29 @@ describe("a dual-stack cluster", () => {
         assert.match(hostSettings("m1", "master", plan, m1).content, /^DUAL_STACK_IPS='192.0.2.11,2001:db8::11'$/m);
         const ipv4 = planCluster(smallCluster({ masters: [{ name: "m1", host: "m1.example", nodeIp: "192.0.2.11" }] }));
         assert.doesNotMatch(hostSettings("m1", "master", ipv4, ipv4.masters[0]).content, /DUAL_STACK_IPS/);
+    });
+
+    it("has both addresses in a kubelet's serving certificate", async () => {
+        const kubeadm = { kubeletConfiguration: { serverTLSBootstrap: true } };
+        const join = (await register(["c", dualStackCluster({ kubeadm })])).find(({ name }) => name === "c-w1-join");
+        const [, pem] = /kubelet-server.pem\\n(.*?)#end/.exec(JSON.stringify(join?.inputs.stdin)) ?? [];
+        assert.equal(
+            new X509Certificate(pem.replaceAll("\\n", "\n")).subjectAltName,
+            "DNS:w1, IP Address:192.0.2.21, IP Address:2001:DB8:0:0:0:0:0:21",
+        );
+    });
+
+    it("knows a node by its IPv6 address in the endpoint and as the load balancer's host", () => {
+        assert.throws(() => planOf({ loadBalancer: undefined, endpoint: "[2001:db8::21]:6443" }), /is worker w1/);
+        assert.throws(
+            () => planOf({ loadBalancer: { host: "2001:db8::11", hostKey } }),
+            /is used by the API server of master m1/,
+        );
+    });
+
+    it("does not warn of an IPv4 endpoint for a load balancer that SSH reaches over IPv6", () => {
+        const { warnings } = planOf({ loadBalancer: { host: "2001:db8::10", hostKey }, endpoint: "192.0.2.10:6443" });
+        assert.doesNotMatch(warnings.join(), /cluster\.endpoint/);
     });
 
     it("reaches all its networks without a proxy", () => {
