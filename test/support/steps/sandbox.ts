@@ -36,6 +36,7 @@ const withoutEffect = [
     "socat",
     "sync",
     "sysctl",
+    "umount",
 ];
 const ofSystem = "connect curl df hostname nft nproc openssl ps settle ss swapoff systemctl systemd-escape".split(" ");
 /** Stand-ins that a host has only after `prepare` has installed them. */
