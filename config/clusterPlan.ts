@@ -18,6 +18,7 @@ import { balancedAddress, endpointWarnings } from "./validation/endpoint";
 import { etcdWarnings } from "./validation/etcd";
 import { externalCaWarnings } from "./validation/externalCa";
 import { fileWarnings } from "./validation/files";
+import { firewallWarnings } from "./validation/firewall";
 import { initWarnings } from "./validation/initHost";
 import { placedLoadBalancers } from "./validation/nodePaths";
 import { packageWarnings } from "./validation/packages";
@@ -120,6 +121,7 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string)
             ...initWarnings(config, count),
             ...endpointWarnings(config),
             ...packageWarnings(config),
+            ...firewallWarnings(config),
             ...patchWarnings(config),
             ...preflightWarnings(config),
             ...externalCaWarnings(config),

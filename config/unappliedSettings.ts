@@ -90,7 +90,7 @@ function packageSettings(plan: ClusterPlan): UnappliedSetting[] {
     const atInstall = "a host only gets the new repository when it installs a new version";
     const kept = "hosts keep the containerd that they have. To replace it, set packages.containerdVersion";
     return [
-        ...settingsAt(plan, ["packages.kubernetes", "packages.containerd"], atInstall),
+        ...settingsAt(plan, ["packages.kubernetes", "packages.containerd", "packages.rpm"], atInstall),
         ...settingsAt(plan, ["packages.containerdPackage"], packages.containerdVersion ? undefined : kept),
     ];
 }

@@ -4,6 +4,7 @@ import { hasBothFamilies } from "../../config/schema/families";
 import { splitHostAndPort } from "../../config/schema/formats";
 import { nodeAddress } from "../../config/schema/nodeAddress";
 import type { DeliveredFile } from "./delivery";
+import { systemSettings } from "./systemSettings";
 
 /**
  * Path of a host's settings, which the scripts in hosts/ read. A node may be the load balancer, too, so that has a
@@ -32,6 +33,7 @@ export function hostSettings(name: string, role: Role, plan: ClusterPlan, node?:
         ...(plan.adopted ? { ADOPTED: "yes" } : {}),
         ...(role !== "load-balancer" && plan.pki.external ? { EXTERNAL_CA: "yes" } : {}),
         ...(role !== "load-balancer" && isRotated(plan.pki) ? { PKI_GENERATION: String(plan.pki.generation) } : {}),
+        ...systemSettings(role, node ?? plan.loadBalancers.find((host) => host.name === name), plan),
     };
     return file(role, settings);
 }
@@ -50,6 +52,7 @@ export function etcdMemberSettings(host: EtcdHostConfig, plan: ClusterPlan): Del
         RETAIN_DATA_DAYS: String(plan.retainDataDays),
         ...proxySettings(plan),
         ...nodeSettings(plan),
+        ...systemSettings("etcd", host, plan),
     });
 }
 
@@ -110,7 +113,7 @@ function nodeSettings(plan: ClusterPlan, ignoredOnHost: string[] = []): Record<s
         components: [],
         keyUrl: `https://pkgs.k8s.io/core:/stable:/v${minor}/deb/Release.key`,
     };
-    const { containerd, containerdPackage, containerdVersion = "" } = packages;
+    const { containerd, containerdPackage, containerdVersion = "", rpm = {} } = packages;
     return {
         ...common,
         KUBERNETES_REPOSITORY: [kubernetes.url, kubernetes.suite, ...kubernetes.components].join(" "),
@@ -121,6 +124,15 @@ function nodeSettings(plan: ClusterPlan, ignoredOnHost: string[] = []): Record<s
         CONTAINERD_PACKAGE: containerdPackage,
         // Empty: any version.
         CONTAINERD_VERSION: containerdVersion,
+        // Without them, a host with dnf uses the official repositories.
+        ...(rpm.kubernetes && {
+            KUBERNETES_RPM_URL: rpm.kubernetes.url,
+            KUBERNETES_RPM_KEY_URL: rpm.kubernetes.keyUrl,
+        }),
+        ...(rpm.containerd && {
+            CONTAINERD_RPM_URL: rpm.containerd.url,
+            CONTAINERD_RPM_KEY_URL: rpm.containerd.keyUrl,
+        }),
     };
 }
 

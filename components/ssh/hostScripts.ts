@@ -46,7 +46,10 @@ export function hostScripts(names: string[]): Promise<string> {
  * @param around adds commands that run in the folder, under the same lock
  */
 export function unpackInto(folder: string, around = (unpack: string): string => unpack): string {
-    const unpack = 'rm -rf new && mkdir new && echo "$s" | base64 -d | tar -xzC new && cp -rlf new/. . && rm -r new';
+    // A minimal installation of the RHEL family has no tar, but dnf's Python.
+    const python = "cat >new.tgz && python3 -W ignore -m tarfile -e new.tgz new && rm new.tgz";
+    const extract = `if command -v tar >/dev/null; then tar -xzC new; else ${python}; fi`;
+    const unpack = `rm -rf new && mkdir new && echo "$s" | base64 -d | ${extract} && cp -rlf new/. . && rm -r new`;
     return `read -r s && mkdir -p ${folder} && (cd ${folder} && flock 9 && ${around(unpack)}) 9<${folder}`;
 }
 
@@ -108,13 +111,17 @@ export function workerScripts(packages: ClusterPlan["packages"]["source"]): stri
     const add = (script: string) => {
         if (!scripts.has(script)) {
             scripts.add(script);
-            const text = readFileSync(join(folder, script), "utf8").replaceAll("$PACKAGES", packages);
-            for (const [, library] of text.matchAll(/^\. "\$STEP_LIB\/([a-z/-]+\.sh)"$/gm)) {
-                add(`lib/${library}`);
+            const text = readFileSync(join(folder, script), "utf8");
+            for (const [, library] of text.matchAll(/^\. "\$STEP_LIB\/([a-z/$_-]+\.sh)"$/gm)) {
+                // Only the host knows which one it has.
+                for (const manager of ["apt", "dnf"]) {
+                    add(`lib/${library.replace("$package_manager", manager)}`);
+                }
             }
         }
     };
-    ["step", ...workerSteps.map((step) => `steps/${step}.sh`)].forEach(add);
+    const source = `lib/packages/kubernetes-${packages === "bundle" ? "bundle" : "repositories"}.sh`;
+    ["step", source, ...workerSteps.map((step) => `steps/${step}.sh`)].forEach(add);
     return [...scripts].sort();
 }
 

@@ -3,23 +3,14 @@ import { addon } from "./addons";
 import { encryption } from "./encryption";
 import { etcd } from "./etcd";
 import { externalCa } from "./externalCa";
-import {
-    hostAndPort,
-    kubernetesVersion,
-    labelKey,
-    labelValue,
-    nodeIp,
-    nodeName,
-    oneWord,
-    packageVersion,
-    sha256,
-    url,
-} from "./formats";
+import { hostAndPort, kubernetesVersion, labelKey, labelValue, nodeIp, nodeName, oneWord, url } from "./formats";
 import { adoptField, hostFields, lostField, resetField, ssh } from "./host";
+import { hostSystemFields } from "./hostSystem";
 import { kubeadm, kubeadmOfHost } from "./kubeadm";
 import { newestMinor, oldestMinor } from "./kubernetesVersions";
 import { loadBalancer, loadBalancerOfSeveral, virtualIp } from "./loadBalancer";
 import { network } from "./network";
+import { packages } from "./packages";
 import { snapshots } from "./snapshots";
 
 /**
@@ -64,51 +55,6 @@ const node = z
         lost: lostField,
     })
     .meta({ examples: [{ name: "m1", host: "192.0.2.11" }] });
-
-const aptRepository = z.strictObject({
-    url: url(["https", "http"], "https://pkgs.k8s.io/core:/stable:/v1.37/deb").describe(
-        "URL of the repository as in sources.list, without the suite.",
-    ),
-    suite: oneWord.default("/").describe("Suite as in sources.list."),
-    components: z
-        .array(oneWord)
-        .default([])
-        .describe("Components as in sources.list.")
-        .meta({ examples: [["main"]] }),
-    keyUrl: url(["https", "http"], "https://pkgs.k8s.io/core:/stable:/v1.37/deb/Release.key").describe(
-        "URL of the repository's signing key.",
-    ),
-});
-
-const packages = z.discriminatedUnion("source", [
-    z.strictObject({
-        source: z.literal("apt").describe("Packages from apt repositories."),
-        kubernetes: aptRepository
-            .optional()
-            .describe("Repository of kubeadm, kubelet and kubectl. Default: pkgs.k8s.io for the minor version."),
-        containerd: aptRepository
-            .optional()
-            .describe("Repository of containerd. Default: Docker's repository for the host's distribution."),
-        containerdPackage: oneWord
-            .meta({ examples: ["containerd.io"] })
-            .default("containerd.io")
-            .describe("Name of the package with containerd 2.0 or newer."),
-        containerdVersion: packageVersion
-            .optional()
-            .describe(
-                "Version of that package, without its revision. A new version is installed on one node at a time. Default: the repository's version when the host is prepared; the host keeps it.",
-            ),
-    }),
-    z.strictObject({
-        source: z
-            .literal("bundle")
-            .describe("Binaries and images from a folder: hosts need no repository and no registry."),
-        url: url(["https", "http", "file"], "file:///media/kubeadm-ha/1.37.2").describe(
-            "URL of the folder as seen from the hosts. It contains SHA256SUMS, bin/, cni/ and images/.",
-        ),
-        sha256: sha256.optional().describe("Digest of the bundle's SHA256SUMS. Required with http://."),
-    }),
-]);
 
 const drain = z.strictObject({
     timeoutSeconds: z
@@ -356,6 +302,7 @@ export const clusterConfig = z.strictObject({
             "Swap on nodes and etcd hosts. `disable` switches it off, now and at each boot. Default: `keep`, which refuses a new host with swap unless kubelet tolerates it.",
         )
         .meta({ examples: ["disable"] }),
+    ...hostSystemFields,
     proxy: proxy
         .optional()
         .describe(

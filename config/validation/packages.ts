@@ -16,7 +16,11 @@ export function packageMistakes({ packages, kubernetesVersion }: CompleteCluster
               ]
             : [];
     }
-    return [...oldContainerd(packages), ...otherMinor(packages, kubernetesVersion)];
+    return [
+        ...oldContainerd(packages),
+        ...otherMinor("kubernetes", packages.kubernetes?.url, "deb", kubernetesVersion),
+        ...otherMinor("rpm.kubernetes", packages.rpm?.kubernetes?.url, "rpm/", kubernetesVersion),
+    ];
 }
 
 type AptPackages = Extract<CompleteClusterConfig["packages"], { source: "apt" }>;
@@ -34,15 +38,16 @@ function oldContainerd({ containerdVersion }: AptPackages): Mistake[] {
         : [];
 }
 
-function otherMinor(packages: AptPackages, kubernetesVersion: string): Mistake[] {
+/** @param folder the last part of the official URL */
+function otherMinor(setting: string, url: string | undefined, folder: string, kubernetesVersion: string): Mistake[] {
     // The official repository, and mirrors with the same paths, have one folder for each minor version.
-    const held = /\/core:\/stable:\/v1\.(\d+)\//.exec(packages.kubernetes?.url ?? "")?.[1];
+    const held = /\/core:\/stable:\/v1\.(\d+)\//.exec(url ?? "")?.[1];
     return held !== undefined && Number(held) !== minorOf(kubernetesVersion)
         ? [
               {
-                  path: "cluster.packages.kubernetes.url",
-                  words: `"${packages.kubernetes?.url}" contains 1.${held}.x, but cluster.kubernetesVersion is ${kubernetesVersion}; set the repository for that version`,
-                  example: `https://pkgs.k8s.io/core:/stable:/v1.${minorOf(kubernetesVersion)}/deb`,
+                  path: `cluster.packages.${setting}.url`,
+                  words: `"${url}" contains 1.${held}.x, but cluster.kubernetesVersion is ${kubernetesVersion}; set the repository for that version`,
+                  example: `https://pkgs.k8s.io/core:/stable:/v1.${minorOf(kubernetesVersion)}/${folder}`,
                   comparedWith: ["cluster.kubernetesVersion"],
               },
           ]

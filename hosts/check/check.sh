@@ -36,6 +36,11 @@ export NODE_NAME
 . "$STEP_LIB/node/foreign-files.sh"
 . "$STEP_LIB/node/host-check.sh"
 . "$STEP_LIB/node/identity.sh"
+. "$STEP_LIB/packages/manager.sh"
+. "$STEP_LIB/packages/$package_manager-repositories.sh"
+. "$STEP_LIB/system/firewall.sh"
+. "$STEP_LIB/system/network-manager.sh"
+. "$STEP_LIB/system/selinux.sh"
 . "$here/network.sh"
 . "$here/pods.sh"
 . /dev/stdin
@@ -55,8 +60,7 @@ tell_facts() {
 }
 
 firewalls() {
-  if ufw status 2>/dev/null | grep -q '^Status: active'; then echo ufw; fi
-  if systemctl --quiet is-active firewalld 2>/dev/null; then echo firewalld; fi
+  active_firewalls
   if iptables --list-rules INPUT 2>/dev/null | grep -q -e '^-P INPUT DROP'; then echo iptables; fi
 }
 
@@ -75,20 +79,23 @@ check_role() {
       || finding red "containerd $(containerd_version) is older than 2.0" "set 'containerd: { upgrade: true }', or upgrade it yourself"
     if [ ! -e "$attempt_marker" ]; then check_new_host; fi
     check_leftovers
+    check_firewall
+    check_network_manager
     if [ "$ROLE" != etcd ]; then tell_pod_facts; fi
   fi
 }
 
 # Reports what other clusters and container engines left.
 check_leftovers() {
-  local files links
+  local file files links
   files=$(files_in /etc/cni/net.d | paste -sd ' ')
   [ -z "$files" ] || finding yellow "there are networks of another container engine: $files" \
     "pods get the network whose file name sorts first${CNI_FILE:+, and that of the add-on is $CNI_FILE}; remove the files before the add-on's if nothing needs them"
   links=$(find /sys/class/net -mindepth 1 -printf '%f\n' | { grep -xE "${ADDON_LINKS// /|}|cali.*" || true; } | paste -sd ' ')
   [ -z "$links" ] || finding yellow "there are network interfaces of a former cluster: $links" "restart the host"
-  ! grep -qs -- '--root-dir' /etc/default/kubelet /etc/sysconfig/kubelet \
-    || finding red "/etc/default/kubelet sets --root-dir, but kubeadm-ha expects kubelet's data in /var/lib/kubelet" "remove the argument"
+  for file in /etc/default/kubelet /etc/sysconfig/kubelet; do
+    ! grep -qs -- '--root-dir' "$file" || finding red "$file sets --root-dir, but kubeadm-ha expects kubelet's data in /var/lib/kubelet" "remove the argument"
+  done
 }
 
 # Checks that this host reaches the sources of its downloads, through the proxy if there is one.
@@ -108,7 +115,7 @@ sources() {
   if [ "$PACKAGES" = bundle ]; then
     echo "$BUNDLE_URL/SHA256SUMS"
   else
-    echo "$KUBERNETES_KEY_URL ${CONTAINERD_KEY_URL:-https://download.docker.com/}"
+    repository_urls
     if [ "$ROLE" != etcd ]; then echo "https://${IMAGE_REPOSITORY:-registry.k8s.io}/v2/" | sed 's#^\(https://[^/]*\)/.*#\1/v2/#'; fi
   fi
 }
@@ -178,7 +185,13 @@ tell_api_servers() {
 tell_facts
 check_sudo_log
 if [ "$ROLE" = load-balancer ]; then
-  if [ ! -e /etc/kubeadm-ha/nginx.conf ]; then check_ports; else check_boot_services kubeadm-ha-load-balancer kubeadm-ha-health-check; fi
+  if [ -e /etc/kubeadm-ha/nginx.conf ]; then
+    check_boot_services kubeadm-ha-load-balancer kubeadm-ha-health-check
+  else
+    check_ports
+    check_selinux
+    check_firewall
+  fi
   if [ -n "${VIRTUAL_IP:-}" ]; then check_virtual_ip; fi
 else
   check_system

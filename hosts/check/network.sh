@@ -1,15 +1,30 @@
 # shellcheck shell=bash disable=SC2153
 # Checks whether hosts reach one another's ports, before any program listens there. Each host listens, and connects to
 # the others, until all have met or the time is over.
-# Needs lib/core/wait.sh.
+# Needs lib/core/wait.sh and lib/system/firewall.sh.
 
 readonly seconds_to_meet=25
 
+has_perl() { perl -MIO::Select -MIO::Socket::INET -e '' 2>/dev/null; }
+
+# Nobody listens there, so the other hosts' connections fail. As with a port that is taken, that is no finding.
+skip_ports() {
+  local place
+  for place in $PLACES; do printf 'taken\t%s\n' "$place"; done
+}
+
 listen() {
-  command -v perl >/dev/null || {
+  if ! has_perl; then
     finding yellow "perl is not installed, so the ports between this host and the others were not checked"
+    skip_ports
     return
-  }
+  fi
+  if opens_firewall_later; then
+    finding yellow "'pulumi up' will open the firewall of this host, so its ports were not checked"
+    skip_ports
+    VISITORS=''
+    return
+  fi
   # shellcheck disable=SC2086  # one word for each
   perl "$here/listen.pl" "$NODE_NAME" $PLACES >"$here/visitors" 2>/dev/null &
   # shellcheck disable=SC2064  # the process that $! is now
@@ -20,7 +35,7 @@ listen() {
 
 visit() {
   local place address name visits=()
-  command -v perl >/dev/null || return 0
+  has_perl || return 0
   meet_until=$((SECONDS + seconds_to_meet))
   while read -r place address name; do
     visit_until_met "$place" "$address" "$name" &

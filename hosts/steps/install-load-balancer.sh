@@ -2,20 +2,24 @@
 # the health check of its backends, which runs whenever nginx does.
 set -euo pipefail
 . "$STEP_LIB/core/cluster-id.sh"
+. "$STEP_LIB/core/finding.sh"
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/load-balancer/nginx.sh"
 . "$STEP_LIB/load-balancer/service.sh"
+. "$STEP_LIB/packages/manager.sh"
+. "$STEP_LIB/system/firewall.sh"
+. "$STEP_LIB/system/selinux.sh"
 
 readonly host_conf=/etc/kubeadm-ha/load-balancer.conf
 
-has_stream_module() { command -v nginx >/dev/null && find /etc/nginx/modules-enabled -name '*stream.conf' 2>/dev/null | grep -q .; }
+has_stream_module() { command -v nginx >/dev/null && find -L /etc/nginx/modules-enabled -name '*stream.conf' -type f 2>/dev/null | grep -q .; }
 
 install_nginx() {
   local had_nginx=no
   command -v nginx >/dev/null && had_nginx=yes
-  install_service_packages nginx-light libnginx-mod-stream
+  install_service_packages "${nginx_packages[@]}"
   # The package starts a web server on port 80 that is not needed.
   if [ "$had_nginx" != yes ]; then run systemctl disable --now nginx; fi
 }
@@ -43,6 +47,10 @@ receive_files_for_present_name() {
 receive_file # the cluster's CA
 refuse_other_load_balancer /run/kubeadm-ha/cluster-ca.crt
 receive_files_for_present_name
+if [ ! -e "$nginx_conf" ]; then refuse_red "$(check_selinux)"; fi
+follow_selinux
+follow_firewall load-balancer
+enable_stream_module
 has_stream_module || install_nginx
 command -v curl >/dev/null || install_service_packages curl
 

@@ -3,6 +3,7 @@ set -euo pipefail
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/load-balancer/virtual-ip.sh"
+. "$STEP_LIB/system/firewall.sh"
 
 readonly address=$1 port=$2
 
@@ -59,4 +60,5 @@ run systemctl start kubeadm-ha-load-balancer || true # an interrupted run may ha
 run systemctl disable kubeadm-ha-virtual-ip || true
 rm -f "$keepalived_conf" /etc/systemd/system/kubeadm-ha-virtual-ip.service
 run systemctl daemon-reload
+if has_opened_firewall load-balancer; then (. /etc/kubeadm-ha/load-balancer.conf && follow_firewall load-balancer); fi
 say "no longer has the virtual IP address $address"

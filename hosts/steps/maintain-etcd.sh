@@ -15,7 +15,7 @@ set -euo pipefail
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/interrupted.sh"
 . "$STEP_LIB/packages/node-upgrade.sh"
-. "$STEP_LIB/packages/kubernetes-$PACKAGES.sh"
+. "$STEP_LIB/packages/kubernetes.sh"
 
 readonly member_certificate=/etc/kubernetes/pki/etcd/peer.crt
 # started_with holds the CAs that etcd was started with, until etcd runs with those in etcd_ca.

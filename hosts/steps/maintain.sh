@@ -32,7 +32,7 @@ if [ "${1:-$KUBERNETES_VERSION}" != "$KUBERNETES_VERSION" ]; then
   sed -i "s/^KUBERNETES_VERSION=.*/KUBERNETES_VERSION='$1'/" /etc/kubeadm-ha/host.conf
   rm -rf "$staged"
 fi
-. "$STEP_LIB/packages/kubernetes-$PACKAGES.sh"
+. "$STEP_LIB/packages/kubernetes.sh"
 if [ "$ROLE" = master ]; then
   . "$STEP_LIB/certificates/renewal.sh"
   . "$STEP_LIB/control-plane/encryption.sh"

@@ -20,6 +20,9 @@ set -euo pipefail
 . "$STEP_LIB/node/swap.sh"
 . "$STEP_LIB/packages/containerd-upgrade.sh"
 . "$STEP_LIB/packages/node-upgrade.sh"
+. "$STEP_LIB/system/firewall.sh"
+. "$STEP_LIB/system/network-manager.sh"
+. "$STEP_LIB/system/selinux.sh"
 
 readonly host_conf=/etc/kubeadm-ha/host.conf
 
@@ -57,6 +60,7 @@ set_up_services() {
 keeps_old_containerd() { { has_joined || is_member_by_hand; } && containerd_is_old; }
 
 wipe() {
+  command -v tar >/dev/null || die "this host lacks tar, which keeps the files of other programs during a reset" "install it, then run 'pulumi up' again"
   say "removes what an earlier cluster left (reset: true)$([ ! -e "$member_manifest" ] || echo ", including its etcd data")"
   if [ "$ROLE" = etcd ] && [ "$(host_owner)" = ours ]; then touch "$removed_member_marker" && sync --data "$removed_member_marker"; fi
   clear_node
@@ -109,7 +113,10 @@ fi
 refuse_unfit_host
 mv -f "$host_conf.new" "$host_conf"
 carry_cluster_id
-. "$STEP_LIB/packages/kubernetes-$PACKAGES.sh"
+follow_selinux
+follow_firewall node
+follow_network_manager
+. "$STEP_LIB/packages/kubernetes.sh"
 . "$STEP_LIB/node/interrupted.sh"
 case $ROLE in
   master)

@@ -9,6 +9,8 @@ set -euo pipefail
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/node.sh"
 . "$STEP_LIB/node/shutdown.sh"
+. "$STEP_LIB/system/firewall.sh"
+. "$STEP_LIB/system/network-manager.sh"
 
 # A copy of the data is consistent only if etcd does not write.
 stop_etcd() {
@@ -44,6 +46,8 @@ else
   # A host that leaves a cluster has left etcd already (step leave). If the whole cluster is deleted, members must not
   # wait for one another: kubeadm would need a quorum that no longer exists.
   reset_node --skip-phases=remove-etcd-member
+  close_firewall node
+  remove_network_manager_settings
 fi
 end_together_again
 unschedule_snapshots

@@ -16,7 +16,7 @@ set -euo pipefail
 . "$STEP_LIB/node/kubectl.sh"
 . "$STEP_LIB/node/node.sh"
 . "$STEP_LIB/packages/node-upgrade.sh"
-. "$STEP_LIB/packages/kubernetes-$PACKAGES.sh"
+. "$STEP_LIB/packages/kubernetes.sh"
 
 finish() {
   end_guard

@@ -4,14 +4,14 @@ set -euo pipefail
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/etcd/s3.sh"
 . "$STEP_LIB/etcd/snapshot-store.sh"
-. "$STEP_LIB/packages/apt.sh"
+. "$STEP_LIB/packages/manager.sh"
 . /etc/kubeadm-ha/host.conf
 
 trap 'rm -f "$store_settings.new"' EXIT
 receive_files
 . "$store_settings.new"
 refuse_old_curl
-command -v age >/dev/null || apt_install --no-install-recommends age
+command -v age >/dev/null || install_distribution_packages age
 mkdir -p /run/kubeadm-ha
 echo "$NODE_NAME" >/run/kubeadm-ha/store-check
 store_object "a test object" "check-$NODE_NAME" /run/kubeadm-ha/store-check

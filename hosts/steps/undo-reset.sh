@@ -3,6 +3,8 @@ set -euo pipefail
 . "$STEP_LIB/core/disk.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/node/retained-data.sh"
+. "$STEP_LIB/system/firewall.sh"
+. "$STEP_LIB/system/network-manager.sh"
 
 readonly begun=/var/lib/kubeadm-ha/undoing-reset
 
@@ -18,6 +20,9 @@ if [ ! -e "$begun" ]; then
 fi
 run tar --extract --absolute-names --file "$1/files.tar" || die "$1/files.tar could not be unpacked" "free disk space, then run this again"
 [ ! -d "$1/snapshots" ] || cp --archive "$1/snapshots" /var/lib/kubeadm-ha/
+if [ -e /etc/kubeadm-ha/host.conf ]; then . /etc/kubeadm-ha/host.conf; fi
+follow_firewall node
+follow_network_manager
 write_out
 rm -f "$begun" "$nothing_to_retain"
 run systemctl daemon-reload

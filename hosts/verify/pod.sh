@@ -17,7 +17,7 @@ fail() {
   exit 1
 }
 
-command -v perl >/dev/null || fail "perl is not installed"
+perl -MIO::Socket::IP -e '' 2>/dev/null || fail "perl or its module IO::Socket::IP is not installed"
 sandbox=$(crictl pods --quiet --state ready --label "io.kubernetes.pod.uid=$POD_UID" | sed -n 1p)
 [ -n "$sandbox" ] || fail "containerd on this host does not run the pod of the Node $NODE_NAME"
 pid=$(crictl inspectp --output go-template --template '{{.info.pid}}' "$sandbox")

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# packages.sh: installs the same packages on this machine as `prepare`, from the official repositories, and checks them.
+# packages.sh: installs the packages of a node and a load balancer on this machine, from the official repositories, and checks them.
 # Needs root. examples/ci/outside.yml runs it in a container of each distribution.
+# shellcheck disable=SC2154  # the libraries set them
 set -euo pipefail
 
 project=$(dirname "$(dirname "$(dirname "$(readlink -f "$0")")")")
@@ -12,8 +13,8 @@ export LC_ALL=C STEP_LIB=$project/hosts/lib STEP_NAME=packages STEP_LOG=/var/log
 # Settings of a node without package settings in the configuration.
 # shellcheck source=/dev/null
 . "$project/test/golden/host-apt.conf"
-# shellcheck source=../../hosts/lib/packages/kubernetes-apt.sh
-. "$STEP_LIB/packages/kubernetes-apt.sh"
+# shellcheck source=../../hosts/lib/packages/kubernetes-repositories.sh
+. "$STEP_LIB/packages/kubernetes-repositories.sh"
 
 explain() {
   local status=$?
@@ -31,5 +32,9 @@ install_packages
 refuse_old_containerd
 crictl --version
 [ -z "$(missing_tool_packages)" ]
-apt-get check
+install_distribution_packages "${nginx_packages[@]}" keepalived
+enable_stream_module
+echo 'include /etc/nginx/modules-enabled/*.conf; events {} stream {}' >/etc/nginx/stream-check.conf
+nginx -t -c /etc/nginx/stream-check.conf
+"$package_tool" check
 (. /etc/os-release && echo "$PRETTY_NAME: kubeadm $KUBERNETES_VERSION, containerd $(containerd_version)")

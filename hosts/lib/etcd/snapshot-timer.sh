@@ -4,12 +4,13 @@
 [[ -v lib_snapshot_timer ]] && return
 readonly lib_snapshot_timer=1
 . "$STEP_LIB/core/say.sh"
+. "$STEP_LIB/system/selinux.sh"
 
 readonly snapshot_unit=/etc/systemd/system/kubeadm-ha-snapshot
 
 # Writes the timer for regular snapshots. It does nothing until this host has an etcd member (step snapshot).
 schedule_snapshots() {
-  cat >"$snapshot_unit.service.new" <<'UNIT'
+  fit_unit_to_selinux >"$snapshot_unit.service.new" <<'UNIT'
 [Unit]
 Description=Snapshot of etcd (kubeadm-ha)
 

@@ -4,19 +4,20 @@
 [[ -v lib_service ]] && return
 readonly lib_service=1
 . "$STEP_LIB/core/say.sh"
-. "$STEP_LIB/packages/apt.sh"
+. "$STEP_LIB/packages/manager.sh"
+. "$STEP_LIB/system/selinux.sh"
 
 install_service_packages() {
-  command -v apt-get >/dev/null || die "$* is missing and there is no apt-get here" "install nginx with its stream module, curl, and for a virtual IP address keepalived"
+  command -v "$package_tool" >/dev/null || die "$* is missing and there is no $package_tool here" "install nginx with its stream module, curl, and for a virtual IP address keepalived"
   say "installs $*"
-  apt_update --quiet || log_line "goes on with the existing package lists"
-  apt_install --no-install-recommends "$@"
+  refresh_package_lists || log_line "goes on with the existing package lists"
+  install_distribution_packages "$@"
 }
 
 # write_unit NAME: writes a systemd service from stdin.
 write_unit() {
   local unit=/etc/systemd/system/$1.service
-  cat >"$unit.new"
+  fit_unit_to_selinux >"$unit.new"
   mv -f "$unit.new" "$unit"
 }
 

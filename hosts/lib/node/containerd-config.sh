@@ -8,6 +8,7 @@ readonly lib_containerd_config=1
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/images.sh"
+. "$STEP_LIB/packages/manager.sh"
 
 # Tests use other folders.
 readonly containerd_folder=/etc/containerd containerd_check=/run/kubeadm-ha/containerd
@@ -83,12 +84,6 @@ migrate_found_config() {
 has_found_config() {
   [ -s "$containerd_config" ] || return 1
   if has_joined; then [ -e "$found_config_marker" ]; else is_member_by_hand || ! is_as_packaged "$containerd_config"; fi
-}
-
-is_as_packaged() {
-  local sum
-  sum=$(md5sum <"$1")
-  command -v dpkg-query >/dev/null && dpkg-query --show --showformat='${Conffiles}\n' 2>>"$STEP_LOG" | grep -qF " $1 ${sum%% *}"
 }
 
 config_version() { sed -n 's/^ *version *= *\([0-9]\+\).*/\1/p' "$1" | grep . || echo 1; }

@@ -16,5 +16,5 @@ containerd_is_old() {
 # Source: containerd, docs/cri/config.md and RELEASES.md
 refuse_old_containerd() {
   ! containerd_is_old || die "containerd $(containerd_version) is too old: this program needs containerd 2.0 or newer" \
-    "set 'containerd: { upgrade: true }', and 'pulumi up' upgrades it, one node after another; or upgrade it yourself ('apt-get install containerd.io' from Docker's repository, after 'kubectl drain' if this is a node)"
+    "set 'containerd: { upgrade: true }', and 'pulumi up' upgrades it, one node after another; or upgrade it yourself (the package containerd.io from Docker's repository, after 'kubectl drain' if this is a node)"
 }

@@ -12,6 +12,8 @@ readonly lib_host_check=1
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/next-boot.sh"
 . "$STEP_LIB/node/swap.sh"
+. "$STEP_LIB/packages/manager.sh"
+. "$STEP_LIB/system/selinux.sh"
 
 refuse_unfit_host() {
   local of_boot color message advice
@@ -41,12 +43,13 @@ check_swap() {
 check_system() {
   [ "$(ps -o comm= -p 1)" = systemd ] || finding red "systemd does not run as process 1" "kubelet and containerd are systemd services; use a host with systemd"
   check_swap
-  [ "$PACKAGES" != apt ] || command -v apt-get >/dev/null || finding red "there is no apt-get" "packages come from apt repositories: use Debian or Ubuntu"
+  [ "$PACKAGES" != apt ] || check_package_manager
 }
 
 check_new_host() {
   check_size
   check_cgroups
+  check_selinux
   check_ports
   check_ipv6
   check_etcd_data

@@ -6,6 +6,7 @@
 readonly lib_retained_data=1
 . "$STEP_LIB/core/disk.sh"
 . "$STEP_LIB/core/say.sh"
+. "$STEP_LIB/system/selinux.sh"
 
 # Has a folder for each reset, named after its time, with files.tar, snapshots, and `expires` (seconds since 1970).
 readonly retained=/var/lib/kubeadm-ha/retained
@@ -70,7 +71,7 @@ copy_node() {
 }
 
 schedule_retention() {
-  cat >"$retention_unit.service" <<'UNIT'
+  fit_unit_to_selinux >"$retention_unit.service" <<'UNIT'
 [Unit]
 Description=Deletes the expired data of a reset node (kubeadm-ha)
 

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # apt-get on a host where other programs use it too. A first boot and unattended upgrades hold its locks for minutes,
-# and a power loss can interrupt dpkg.
+# and a power loss can interrupt dpkg. manager.sh describes the functions that dnf.sh has, too.
 
 [[ -v lib_apt ]] && return
 readonly lib_apt=1
@@ -10,8 +10,37 @@ readonly lib_apt=1
 
 export DEBIAN_FRONTEND=noninteractive
 
-# Packages that may be removed when others replace them.
-replaceable_packages=()
+readonly package_tool=apt-get
+readonly nginx_packages=(nginx-light libnginx-mod-stream)
+readonly kubelet_environments=(/etc/default/kubelet)
+
+package_of_tool() {
+  case $1 in
+    cmp) echo diffutils ;;
+    ip) echo iproute2 ;;
+    modprobe) echo kmod ;;
+    ps) echo procps ;;
+    *) echo "$1" ;;
+  esac
+}
+
+missing_system_packages() { [ -s /etc/ssl/certs/ca-certificates.crt ] || echo ca-certificates; }
+
+# perl-base cannot be removed.
+missing_perl_packages() { :; }
+
+# The package does it.
+enable_stream_module() { :; }
+
+is_as_packaged() {
+  local sum
+  sum=$(md5sum <"$1")
+  command -v dpkg-query >/dev/null && dpkg-query --show --showformat='${Conffiles}\n' 2>>"$STEP_LOG" | grep -qF " $1 ${sum%% *}"
+}
+
+refresh_package_lists() { apt_update --quiet; }
+
+install_distribution_packages() { apt_install --no-install-recommends "$@"; }
 
 # apt_install PACKAGE-OR-OPTION…: removes no other packages than replaceable_packages. A cloud image has no package
 # lists at first, and old lists name packages that mirrors no longer have.
@@ -58,12 +87,6 @@ apt_update() {
     [[ $words == *lists/lock* ]] && [ "$SECONDS" -lt "$end" ] || return 1
     sleep 2
   done
-}
-
-# Called before kubelet stops: otherwise the Node would not be Ready while another program installs packages.
-wait_for_other_installations() {
-  mend_dpkg
-  run apt-get install --yes --no-remove -o DPkg::Lock::Timeout=600 || true # installs nothing
 }
 
 mend_dpkg() {

@@ -8,7 +8,9 @@ readonly lib_kubernetes_bundle=1
 . "$STEP_LIB/core/proxy.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/node/containerd-version.sh"
+. "$STEP_LIB/packages/manager.sh"
 . "$STEP_LIB/packages/tools.sh"
+. "$STEP_LIB/system/selinux.sh"
 
 readonly bundle_cache=/var/cache/kubeadm-ha/bundle
 readonly installed_stamp=/var/lib/kubeadm-ha/bundle-installed
@@ -114,15 +116,15 @@ RestartSec=10
 WantedBy=multi-user.target
 UNIT
   mkdir -p /etc/systemd/system/kubelet.service.d
-  cat >/etc/systemd/system/kubelet.service.d/10-kubeadm.conf <<'UNIT'
+  cat >/etc/systemd/system/kubelet.service.d/10-kubeadm.conf <<UNIT
 # As in Kubernetes' own packages.
 [Service]
 Environment="KUBELET_KUBECONFIG_ARGS=--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf"
 Environment="KUBELET_CONFIG_ARGS=--config=/var/lib/kubelet/config.yaml"
 EnvironmentFile=-/var/lib/kubelet/kubeadm-flags.env
-EnvironmentFile=-/etc/default/kubelet
+$(printf 'EnvironmentFile=-%s\n' "${kubelet_environments[@]}")
 ExecStart=
-ExecStart=/usr/local/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS
+ExecStart=/usr/local/bin/kubelet \$KUBELET_KUBECONFIG_ARGS \$KUBELET_CONFIG_ARGS \$KUBELET_KUBEADM_ARGS \$KUBELET_EXTRA_ARGS
 UNIT
   write_crictl_settings
 }
@@ -137,7 +139,7 @@ install_tools() {
   local missing
   missing=$(missing_tool_packages | paste -sd ' ')
   [ -z "$missing" ] || die "this host lacks packages that a node needs: $missing" \
-    "install them ('apt-get install $missing' on Debian and Ubuntu), then run 'pulumi up' again"
+    "install them ('$package_tool install $missing'), then run 'pulumi up' again"
 }
 
 install_packages() {
@@ -147,6 +149,7 @@ install_packages() {
   say "installs Kubernetes $KUBERNETES_VERSION and containerd from the bundle"
   install_all bin /usr/local/bin
   install_all cni /opt/cni/bin
+  restore_labels /usr/local/bin /opt/cni/bin
   write_units
   mkdir -p "$(dirname "$installed_stamp")"
   write_out_files /usr/local/bin /opt/cni/bin
@@ -181,6 +184,7 @@ install_staged() {
   [ -e "$folder/digest" ] || return 0
   put_in_place "$folder/bin" /usr/local/bin
   put_in_place "$folder/cni" /opt/cni/bin
+  restore_labels /usr/local/bin /opt/cni/bin
   write_units
   mv -f "$folder/digest" "$installed_stamp"
   rm -rf "$folder"

@@ -16,6 +16,7 @@ readonly lib_node_upgrade=1
 . "$STEP_LIB/node/kubectl.sh"
 . "$STEP_LIB/node/node.sh"
 . "$STEP_LIB/packages/containerd-upgrade.sh"
+. "$STEP_LIB/packages/manager.sh"
 
 # "FROM TO cordoned|open", while a node is being upgraded. The last word is the state of the node before.
 readonly upgrade_marker=/var/lib/kubeadm-ha/upgrade
@@ -108,13 +109,13 @@ drop_former_argument() {
 refuse_unknown_kubelet_arguments() {
   local arguments words KUBELET_KUBEADM_ARGS='' KUBELET_EXTRA_ARGS=''
   [ -x "$staged/bin/kubelet" ] || return 0 # an interrupted step has installed it
-  for arguments in "$kubelet_arguments" /etc/default/kubelet; do
+  for arguments in "$kubelet_arguments" "${kubelet_environments[@]}"; do
     if [ -e "$arguments" ]; then . "$arguments"; fi
   done
   # xargs splits and unquotes the arguments as systemd does.
   words=$(xargs "$staged/bin/kubelet" --version <<<"$(sed "$former_argument" <<<"$KUBELET_KUBEADM_ARGS") $KUBELET_EXTRA_ARGS" 2>&1) && return
   log_line "$words"
-  refuse_settings_of "kubelet, in /var/lib/kubelet/kubeadm-flags.env or /etc/default/kubelet," "$(grep --max-count=1 'unknown flag' <<<"$words")"
+  refuse_settings_of "kubelet, in /var/lib/kubelet/kubeadm-flags.env or ${kubelet_environments[-1]}," "$(grep --max-count=1 'unknown flag' <<<"$words")"
 }
 
 # refuse_settings_of COMPONENT WORDS

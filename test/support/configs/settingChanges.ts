@@ -169,6 +169,9 @@ function clusterChanges(): [string, SettingChange][] {
                 retainDataDays: 0,
                 drift: true,
                 swap: "disable",
+                selinux: "permissive",
+                firewall: "open",
+                networkManager: "unmanaged",
                 profile: "cis",
                 anonymousRequests: "health",
                 audit: "metadata",
@@ -199,6 +202,7 @@ function clusterChanges(): [string, SettingChange][] {
 function packageChanges(): [string, SettingChange][] {
     const other = "https://example.org";
     const repository = { url: `${other}/deb`, suite: "testing", components: ["extra"], keyUrl: `${other}/key` };
+    const rpms = { url: "https://example.com/rpm", keyUrl: "https://example.com/key" };
     const present = { ...mirror, components: ["main"] };
     return [
         ["packages.source", { before: single, after: withValues(single, { packages: bundle }) }],
@@ -208,6 +212,13 @@ function packageChanges(): [string, SettingChange][] {
                 ...below("packages.kubernetes", repository),
                 ...below("packages.containerd", repository),
                 ...below("packages", { containerdPackage: "containerd", containerdVersion: "2.1.4" }),
+            },
+        ),
+        ...changes(
+            { packages: { source: "apt", rpm: { kubernetes: rpms, containerd: { ...rpms } } } },
+            {
+                ...below("packages.rpm.kubernetes", { url: `${other}/rpm`, keyUrl: `${other}/key` }),
+                ...below("packages.rpm.containerd", { url: `${other}/rpm`, keyUrl: `${other}/key` }),
             },
         ),
         ...changes({ packages: bundle }, below("packages", { url: "file:///other", sha256: "a".repeat(64) })),

@@ -23,10 +23,10 @@ const readAtJoin: Record<string, RegExp> = {
     "/run/kubeadm-ha/init.conf": /.*/s,
     // The first document is the InitConfiguration. follow-addons neither installs nor deletes an add-on.
     "/etc/kubeadm-ha/kubeadm.yaml": /^.*?\n---\n|\n *(disabled|encryptionAlgorithm): \S+/gs,
-    // install_packages (hosts/lib/packages/kubernetes-apt.sh) returns early on a host that has its programs.
+    // install_packages (hosts/lib/packages/kubernetes-repositories.sh) returns early on a host that has its programs.
     // A worker has data to retain only when `reset: true` wipes it.
     "/etc/kubeadm-ha/host.conf.new":
-        /^(RESET|(?<=ROLE='worker'[\s\S]*)RETAIN_DATA_DAYS|(KUBERNETES|CONTAINERD)_(REPOSITORY|KEY_URL|PACKAGE))=.*\n/gm,
+        /^(RESET|(?<=ROLE='worker'[\s\S]*)RETAIN_DATA_DAYS|(KUBERNETES|CONTAINERD)_(REPOSITORY|(RPM_)?KEY_URL|RPM_URL|PACKAGE))=.*\n/gm,
 };
 
 const stagedFile = /^\/etc\/kubeadm-ha\/(kubeadm\.yaml|containerd\.toml|patches\/|files\/)/;

@@ -35,6 +35,21 @@ describe("scripts for a host", () => {
         }
     });
 
+    it("include the source of packages for a worker, and both package managers", () => {
+        const ofPackages = (source: "apt" | "bundle") =>
+            workerScripts(source).flatMap(
+                (name) => /^lib\/packages\/((?:apt|dnf|kubernetes-).*)\.sh/.exec(name)?.[1] ?? [],
+            );
+        assert.deepEqual(ofPackages("bundle"), ["apt", "dnf", "kubernetes-bundle"]);
+        assert.deepEqual(ofPackages("apt"), [
+            "apt-repositories",
+            "apt",
+            "dnf-repositories",
+            "dnf",
+            "kubernetes-repositories",
+        ]);
+    });
+
     it("include only worker steps for a worker", () => {
         const steps = workerScripts("bundle").filter((name) => name.startsWith("steps/"));
         assert.deepEqual(
@@ -61,6 +76,23 @@ describe("scripts for a host", () => {
             const script = withoutComments(readFileSync(join(hosts, name), "utf8"));
             assert.doesNotMatch(script.replace(/^#!.*/, ""), /^ *#/m, name);
             assert.equal(spawnSync("bash", ["-n"], { input: script, encoding: "utf8" }).stderr, "", name);
+        }
+    });
+
+    it("are unpacked by Python on a host without tar", async () => {
+        const folder = mkdtempSync(join(tmpdir(), "scripts-"));
+        try {
+            // Only the choice is tested here, because this machine may have no Python. test/cluster/rhel.test.ts has it.
+            const standIns =
+                'command() { return 1; }; python3() { [ "$4 $5" = "tarfile -e" ] && tar -xzf "$6" -C "$7" && : >"$7/by-python"; }';
+            const input = `${await hostScripts(["step"])}\n`;
+            const { stderr } = spawnSync("bash", ["-c", `${standIns}; ${unpackInto(folder)}`], {
+                input,
+                encoding: "utf8",
+            });
+            assert.deepEqual([stderr, readdirSync(folder).sort()], ["", ["by-python", "step"]]);
+        } finally {
+            rmSync(folder, { recursive: true });
         }
     });
 

@@ -1,0 +1,81 @@
+import type { ClusterPlan } from "../../config/clusterPlan";
+import { namedAddon, networkAddons } from "../../config/networkAddons";
+import { apiServerPort } from "../../config/schema/formats";
+import { nodeAddress } from "../../config/schema/nodeAddress";
+import type { Role } from "./hostSettings";
+
+interface SystemHost {
+    host: string;
+    nodeIp?: string;
+    /** Of a load balancer. */
+    port?: number;
+}
+
+/** The variables of hosts/lib/system. A setting that the configuration lacks has none. */
+export function systemSettings(role: Role, host: SystemHost | undefined, plan: ClusterPlan): Record<string, string> {
+    const { selinux, firewall, networkManager } = plan;
+    const hasPods = role === "master" || role === "worker";
+    return {
+        ...(selinux && { SELINUX_SETTING: selinux }),
+        ...(networkManager && hasPods && { NETWORK_MANAGER: networkManager }),
+        ...(firewall && { FIREWALL: firewall }),
+        ...(firewall === "open" && host && firewallSettings(role, host, plan)),
+    };
+}
+
+/** They name no other host: a new one would change the settings of all others. */
+function firewallSettings(role: Role, host: SystemHost, plan: ClusterPlan): Record<string, string> {
+    const places = [nodeAddress(host), role === "load-balancer" && plan.virtualIp?.interface];
+    return {
+        FIREWALL_OPENINGS: openingsOf(role, host, plan).join(" "),
+        FIREWALL_PLACES: places.filter(Boolean).join(" "),
+    };
+}
+
+const etcdPorts = ["2379/tcp", "2380/tcp"];
+
+/** Source: https://kubernetes.io/docs/reference/networking/ports-and-protocols/ */
+function openingsOf(role: Role, host: SystemHost, plan: ClusterPlan): string[] {
+    switch (role) {
+        case "load-balancer":
+            return [`${host.port}/tcp`, ...(plan.virtualIp ? ["vrrp"] : [])];
+        case "etcd":
+            return etcdPorts;
+        case "master":
+            return [`${apiServerPort}/tcp`, ...(plan.etcd.topology === "stacked" ? etcdPorts : []), ...ofNode(plan)];
+        case "worker":
+            return ofNode(plan);
+    }
+}
+
+/** kubelet, kube-proxy's health check, NodePorts, the network add-on, and the pods. */
+function ofNode(plan: ClusterPlan): string[] {
+    const { cni, podSubnet } = plan.network;
+    const addon = namedAddon(cni);
+    const nodePorts = nodePortRange(plan);
+    return [
+        ...["10250/tcp", "10256/tcp", `${nodePorts}/tcp`, `${nodePorts}/udp`],
+        ...(addon ? networkAddons[addon].ports : []),
+        ...podSubnet.split(",").map(asListed),
+    ];
+}
+
+/** The forms are FIRST-LAST, FIRST+MORE and PORT. Source: kubernetes/apimachinery, pkg/util/net/port_range.go */
+function nodePortRange({ kubeadm }: ClusterPlan): string {
+    const given = (kubeadm.clusterConfiguration.apiServer?.extraArgs ?? [])
+        .filter(({ name }) => name === "service-node-port-range")
+        .at(-1);
+    const range = /^(\d+)(?:([-+])(\d+))?$/.exec(given?.value.trim() ?? "");
+    if (!range) {
+        return "30000-32767";
+    }
+    const [, first, sign, second] = range;
+    const last = sign === "+" ? Number(first) + Number(second) : Number(second ?? first);
+    return last === Number(first) ? `${last}` : `${Number(first)}-${last}`;
+}
+
+/** Returns a subnet as ufw lists it, so that a host finds its rule again: IPv6 in the shortest form. */
+function asListed(subnet: string): string {
+    const [address, length] = subnet.split("/");
+    return address.includes(":") ? `${new URL(`http://[${address}]`).hostname.slice(1, -1)}/${length}` : subnet;
+}

@@ -1,0 +1,143 @@
+# shellcheck shell=bash
+# The repositories of Kubernetes and containerd for apt. kubernetes-repositories.sh describes the functions.
+
+[[ -v lib_apt_repositories ]] && return
+readonly lib_apt_repositories=1
+. "$STEP_LIB/core/proxy.sh"
+. "$STEP_LIB/core/say.sh"
+. "$STEP_LIB/packages/apt.sh"
+
+readonly own_lists=/etc/apt/sources.list.d/kubeadm-ha
+# The files with the package sources in use: those of kubeadm-ha or of the host.
+lists=()
+
+repository_urls() { echo "$KUBERNETES_KEY_URL ${CONTAINERD_KEY_URL:-https://download.docker.com/}"; }
+
+use_repositories() {
+  add_repositories
+  update_lists
+}
+
+# Adds the package sources. apt reads no source at all if two entries for the same source have different keys. So a
+# source that the host already has is used unchanged.
+# Source: https://docs.docker.com/engine/install/debian/, https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/
+add_repositories() {
+  rm -f "$own_lists"-*.list
+  refuse_unreadable_sources
+  lists=()
+  # shellcheck disable=SC2086  # URL, suite and components are separate words
+  add_repository kubernetes "$KUBERNETES_KEY_URL" $KUBERNETES_REPOSITORY
+  if [ "$CONTAINERD_REPOSITORY" = "$KUBERNETES_REPOSITORY" ]; then
+    : # one mirror for both
+  elif [ -n "$CONTAINERD_REPOSITORY" ]; then
+    # shellcheck disable=SC2086
+    add_repository containerd "$CONTAINERD_KEY_URL" $CONTAINERD_REPOSITORY
+  else
+    . /etc/os-release
+    local docker=https://download.docker.com/linux/$ID
+    add_repository containerd "$docker/gpg" "$docker" "$VERSION_CODENAME" stable
+  fi
+}
+
+refuse_unreadable_sources() {
+  local words
+  words=$(apt-get indextargets 2>&1 >/dev/null) || die "apt cannot read the package sources of this host: ${words%%$'\n'*}" \
+    "run 'apt-get update' on it, and fix the errors in /etc/apt; then run 'pulumi up' again"
+}
+
+# add_repository NAME KEY-URL URL SUITE [COMPONENT…]
+add_repository() {
+  local name=$1 key_url=$2 list
+  shift 2
+  list=$(list_of_host "$@")
+  if [ -n "$list" ]; then
+    say "uses the package source $1 from $list"
+  else
+    list=$own_lists-$name.list
+    write_list "$name" "$key_url" "$@"
+  fi
+  lists+=("$list")
+}
+
+# list_of_host URL SUITE [COMPONENT…]: prints the file that has this source, or nothing if there is none.
+list_of_host() {
+  local url=${1%/}/ suite=$2 components=("${@:3}") entries file missing=()
+  if [ "$suite" = / ]; then suite=''; fi
+  # The format is apt's. Source: apt's doc/acquire-additional-files.md
+  # shellcheck disable=SC2016
+  entries=$(apt-get indextargets --no-release-info --format '$(REPO_URI) $(SOURCESENTRY) $(RELEASE) $(COMPONENT)' 'Created-By: Packages' \
+    | awk -v url="$url" -v suite="$suite" '$1 == url && (suite == "" ? $3 ~ /COMPONENT/ : $3 == suite) { sub(/:[0-9]+$/, "", $2); print $2, $4 }')
+  [ -n "$entries" ] || return 0
+  file=${entries%% *}
+  for component in "${components[@]}"; do
+    grep -qF " $component" <<<"$entries" || missing+=("$component")
+  done
+  [ "${#missing[@]}" = 0 ] || die "$file has the package source $1 $2 without ${missing[*]}" \
+    "add ${missing[*]} to it, or remove the file: kubeadm-ha then writes its own"
+  echo "$file"
+}
+
+# write_list NAME KEY-URL URL SUITE [COMPONENT…]
+write_list() {
+  local name=$1 key_url=$2 keyring=/etc/apt/keyrings/kubeadm-ha-$1
+  shift 2
+  mkdir -p /etc/apt/keyrings
+  # apt-helper uses the proxy in apt's settings on the host before any other.
+  run with_proxy /usr/lib/apt/apt-helper -o Acquire::Retries=3 download-file "$key_url" "$keyring.new" || die "the signing key $key_url cannot be fetched" \
+    "check that this host reaches it, through the proxy if there is one (/etc/apt/apt.conf.d, or proxy in the configuration)"
+  rm -f "$keyring".{asc,gpg}
+  # apt recognizes armored and binary keys by the file extension.
+  if grep -q 'BEGIN PGP' "$keyring.new"; then keyring=$keyring.asc; else keyring=$keyring.gpg; fi
+  mv -f "${keyring%.*}.new" "$keyring"
+  chmod 0644 "$keyring"
+  echo "deb [signed-by=$keyring] $*" >"$own_lists-$name.list"
+}
+
+# Updates only the lists of the package sources in use, because other repositories of the host may be unreachable. If
+# this fails, the sources of kubeadm-ha are removed again, so that apt still works on the host.
+update_lists() {
+  local list
+  for list in "${lists[@]}"; do
+    apt_update -o Dir::Etc::sourcelist="$list" -o Dir::Etc::sourceparts=- -o APT::Get::List-Cleanup=0 \
+      -o APT::Update::Error-Mode=any && continue
+    local entry
+    entry=$(grep -hE '^(deb |URIs:)' "$list" | sed 's/^deb \(\[[^]]*\] \)\?//' | head -n 1)
+    rm -f "$own_lists"-*.list
+    die "apt-get update failed for $entry" "check URL, suite and signing key under packages"
+  done
+}
+
+package_of_version() { echo "$1=$2-*"; }
+
+installed_version_of() { dpkg-query --show --showformat='${Version}' "$1" 2>/dev/null; }
+
+offered_version_of() { apt-cache policy "$1" | sed -n 's/^ *Candidate: *\([0-9]*:\)\?//p'; }
+
+belongs_to_package() { dpkg-query --search "$1" >/dev/null 2>&1; }
+
+# The configuration may downgrade containerd. Hosts refuse a downgrade of Kubernetes.
+install_versions() { apt_install --allow-change-held-packages --allow-downgrades "$@"; }
+
+install_from_repositories() { apt_install "$@"; }
+
+# The packages stay in apt's cache.
+download_versions() { install_versions --download-only "${@:2}"; }
+
+install_downloaded() { install_versions "${@:2}"; }
+
+downloaded_program() {
+  dpkg-deb --fsys-tarfile "$(find /var/cache/apt/archives -name "$2_$KUBERNETES_VERSION-*.deb" | sort --version-sort | tail -n 1)" \
+    | tar -xO "./usr/bin/$2"
+}
+
+# An earlier kubeadm may have installed crictl as its dependency, so crictl is marked as manual: apt does not remove it
+# with that kubeadm.
+hold_packages() {
+  run apt-mark manual cri-tools || true
+  run apt-mark hold kubelet kubeadm kubectl ${CONTAINERD_VERSION:+"$CONTAINERD_PACKAGE"}
+}
+
+wait_for_other_installations() {
+  mend_dpkg
+  run apt-get install --yes --no-remove -o DPkg::Lock::Timeout=600 || true # installs nothing
+}
