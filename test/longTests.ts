@@ -51,6 +51,7 @@ export const subjects: Record<string, string[]> = {
     adoptOthers: ["hosts/lib/adoption"],
     aptUpgrade: ["hosts/lib/packages"],
     calico: [...networkAddonCode, "components/addons/calico.ts"],
+    rhel: ["hosts/lib/packages", "hosts/lib/system", "components/hostFiles/systemSettings.ts"],
     certificates: ["hosts/lib/certificates/renewal.sh", "components/pki"],
     cilium: [...networkAddonCode, "components/addons/cilium.ts", "components/addons/chart.ts"],
     cisProfile: ["cli/cis", "hosts/cis", "config/defaults/cisProfile.ts"],

@@ -15,6 +15,7 @@ export const scenarios: Record<string, string> = {
     faults: "Four [faults](faults.md) while the cluster grows and shrinks",
     upgrade: "Upgrade three masters and two workers to the next minor version, with `upgrade.before` and `after`",
     aptUpgrade: "Upgrade Kubernetes and containerd from apt repositories",
+    rhel: "Create, upgrade and destroy with dnf, firewalld and ufw, on hosts that [look like Rocky Linux](rhel.md#what-is-tested)",
     upgradeExternalEtcd: "Upgrade Kubernetes while nodes join, then an external etcd",
     upgradeInterrupted: "An upgrade stops at a master that does not start, goes back, and is interrupted",
     upgradeTakenBack: "Go back after one or two masters were upgraded",

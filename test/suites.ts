@@ -69,6 +69,7 @@ const earlierSoftware: Record<string, string[]> = {
     externalCa: [previousBundle],
     loadBalancersOnMasters: [previousBundle],
     mistakes: ["bundle@1.36.3"],
+    rhel: [previousBundle, "lab-rootfs-dnf"],
     upgrade: [previousBundle],
     upgradeExternalEtcd: [previousBundle],
     upgradeInterrupted: [previousBundle],

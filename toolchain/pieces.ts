@@ -1,3 +1,4 @@
+import { dnfRootfs } from "../lab/dnfRootfs";
 import { labRootfs } from "../lab/rootfs";
 import { labVmImage } from "../lab/vmImage";
 import { goPiece } from "./go";
@@ -24,6 +25,7 @@ export const pieces: Piece[] = [
     ...earlierBundles,
     ...labRootfs.slice(1),
     labVmImage,
+    dnfRootfs,
     versitygw,
     ...languages,
     openstackPlugin,
