@@ -37,7 +37,14 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        image: ["debian:12", "debian:13", "ubuntu:22.04", "ubuntu:24.04", "ubuntu:26.04"]
+        image:
+          - debian:12
+          - debian:13
+          - ubuntu:22.04
+          - ubuntu:24.04
+          - ubuntu:26.04
+          - rockylinux/rockylinux:9
+          - rockylinux/rockylinux:10
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
