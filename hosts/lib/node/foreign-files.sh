@@ -15,6 +15,8 @@ readonly foreign_files=/var/lib/kubeadm-ha/foreign-files
 readonly kept_foreign_files=/var/lib/kubeadm-ha/foreign-files.tar
 # Archive of later files that are not known to belong to the cluster.
 readonly removed_files=/var/lib/kubeadm-ha/removed-files.tar
+# The network that takes the add-on's place during a reset.
+readonly reset_network=/etc/cni/net.d/reset.conflist
 # Exists while the etcd data on this host belongs to a member that kubeadm-ha created.
 readonly own_data_marker=/var/lib/kubeadm-ha/etcd-data
 
@@ -69,7 +71,7 @@ keep_unknown_files() {
   local files
   files=$(files_in /etc/kubernetes/manifests /etc/cni/net.d | grep -vxFf "$foreign_files" \
     | grep -v -e '/\(kube-apiserver\|kube-controller-manager\|kube-scheduler\|etcd\)\.yaml$' \
-    | grep -vxF "$(printf '/etc/cni/net.d/%s\n' "${addon_cni_files[@]}" && printf '%s\n' "${addon_files[@]}")") || return 0
+    | grep -vxF "$(printf '/etc/cni/net.d/%s\n' "${addon_cni_files[@]}" && printf '%s\n' "${addon_files[@]}" "$reset_network")") || return 0
   pack_files "$removed_files" <<<"$files"
   say "removes these files, with a backup in $removed_files: ${files//$'\n'/ }"
 }

@@ -96,7 +96,7 @@ remove_stuck_pods() {
   [ -n "$(crictl pods --quiet 2>/dev/null)" ] || return 0
   mkdir -p /etc/cni/net.d
   rm -rf /etc/cni/net.d/*
-  echo '{"cniVersion": "0.3.1", "name": "reset", "plugins": [{"type": "loopback"}]}' >/etc/cni/net.d/reset.conflist
+  echo '{"cniVersion": "0.3.1", "name": "reset", "plugins": [{"type": "loopback"}]}' >"$reset_network"
   within 10 removes_all_pods || log_line "some stopped pods could not be removed; continues with them"
 }
 

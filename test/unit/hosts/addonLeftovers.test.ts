@@ -44,6 +44,13 @@ describe("reset of a node that had Calico", () => {
         assert.equal(host.run([], "ls etc/cni/net.d").stdout, "");
     });
 
+    it("keeps the backup of unknown files if it was interrupted while it removed those pods", () => {
+        host.write("var/lib/kubeadm-ha/removed-files.tar", "of the first run");
+        host.write("etc/cni/net.d/reset.conflist", "");
+        reset();
+        assert.ok(host.read("var/lib/kubeadm-ha/removed-files.tar") === "of the first run");
+    });
+
     /** Returns the calls of programs that change the kernel's state. */
     function reset(): string {
         const { status, stderr } = host.run(
