@@ -9,6 +9,7 @@ set -euo pipefail
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/node.sh"
 . "$STEP_LIB/node/shutdown.sh"
+. "$STEP_LIB/node/swap.sh"
 . "$STEP_LIB/system/firewall.sh"
 . "$STEP_LIB/system/network-manager.sh"
 
@@ -50,6 +51,7 @@ else
   remove_network_manager_settings
 fi
 end_together_again
+remove_swap_drop_in # after a boot, a kubelet without a cluster starts again and again
 unschedule_snapshots
 rm -f /etc/kubeadm-ha/snapshot-store.conf{,.new}
 drop_holds

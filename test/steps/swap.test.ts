@@ -7,12 +7,12 @@ import { afterSteps, oneMaster, onStacked, situation } from "../support/steps/si
 import { stepsOf } from "../support/steps/steps";
 
 const root = "UUID=0a34 / ext4 defaults 0 1\n";
-const swap = "/swap.img\tnone\tswap\tsw\t0\t0\n";
+const swap = "/dev/sda2\tnone\tswap\tsw\t0\t0\n";
 const dropIn = "etc/systemd/system/kubelet.service.d/30-kubeadm-ha-swap.conf";
 const disabling = stepsOf({ ...stacked(), swap: "disable" });
 
 const addToFstab = (cluster: Cluster) => cluster.shell("w1", `printf '${root}${swap}' >/etc/fstab`);
-const switchOn = (cluster: Cluster) => cluster.shell("w1", "printf 'Filename\\n/swap.img file\\n' >/proc/swaps");
+const switchOn = (cluster: Cluster) => cluster.shell("w1", "printf 'Filename\\n/dev/sda2 partition\\n' >/proc/swaps");
 const withWorker = afterSteps(oneMaster, onStacked("w1", "join"));
 const withSwap = situation(withWorker, (cluster) => [addToFstab(cluster), switchOn(cluster)]);
 
@@ -22,7 +22,7 @@ describe("swap in fstab", function () {
     it("is refused on a new host, also while it is off", async () => {
         const cluster = await oneMaster();
         addToFstab(cluster);
-        await assertRefused(cluster, onStacked("w1", "prepare"), /next boot.*\/swap\.img in line 2.*'swap: disable'/s);
+        await assertRefused(cluster, onStacked("w1", "prepare"), /next boot.*\/dev\/sda2 in line 2.*'swap: disable'/s);
     });
 
     it("is a warning on a node, which stays as it is", async () => {
@@ -50,6 +50,12 @@ describe("swap in fstab", function () {
             "w1/etc/systemd/system/swap.target",
             "w1/proc/swaps",
         ]);
+    });
+
+    it("is no longer switched off by the kubelet of a host that was reset", async () => {
+        const cluster = await withSwap();
+        await cluster.run(...disabling("w1", "prepare"), ...onStacked("w1", "reset"));
+        assert.ok(!cluster.host("w1").has(dropIn));
     });
 });
 

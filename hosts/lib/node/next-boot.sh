@@ -47,9 +47,10 @@ boot_files() {
 # `modprobe NAME` loads a module of the blacklist, but systemd-modules-load does not. containerd's service loads overlay by
 # name. Source: modprobe.d(5); systemd, src/shared/module-util.c
 check_boot_modules() {
-  local file module rule
+  local file module rule modules=(overlay)
+  if [ "$ROLE" != etcd ]; then modules+=(br_netfilter); fi
   while read -r file; do
-    for module in overlay br_netfilter; do
+    for module in "${modules[@]}"; do
       rule="install\s+${module/_/[-_]}\s+(\S*/)?(true|false)"
       if [ "$module" != overlay ]; then rule+="|blacklist\s+${module/_/[-_]}"; fi
       ! grep -qsE "^\s*($rule)(\s|$)" "$file" \

@@ -59,7 +59,7 @@ retain_data() {
 copy_node() {
   local path paths=() taken=/var/lib/kubeadm-ha/snapshots
   for path in /etc/kubernetes/{manifests,pki,files,*.conf} /var/lib/kubelet/{pki,config.yaml,instance-config.yaml,kubeadm-flags.env} \
-    /etc/systemd/system/kubelet.service.d/20-kubeadm-ha-etcd.conf /var/lib/kubeadm-ha/{etcd-data,drained,rotation,cluster-id/node,joined}; do
+    /etc/systemd/system/kubelet.service.d/{20-kubeadm-ha-etcd,30-kubeadm-ha-swap}.conf /var/lib/kubeadm-ha/{etcd-data,drained,rotation,cluster-id/node,joined}; do
     if [ -e "$path" ]; then paths+=("$path"); fi
   done
   if has_own_etcd && [ -d /var/lib/etcd/member ]; then paths=(/var/lib/etcd/member "${paths[@]}"); fi

@@ -52,7 +52,8 @@ swap_of_fstab() {
   local number device path
   ! switched_off_at_boot systemd.swap || return 0
   while read -r number device; do
-    path=${device//\"/}
+    path=${device//\"/} && path=${path//\\040/ }
+    [[ $path != /* || $path == /dev/* || -e $path ]] || continue # a deleted file; a device may appear at a boot
     if [[ $path =~ ^([A-Z]+)=(.*) ]]; then path=/dev/disk/by-${BASH_REMATCH[1],,}/${BASH_REMATCH[2]}; fi
     is_masked "$(systemd-escape --path --suffix=swap -- "$path" 2>/dev/null)" || echo "$device in line $number of /etc/fstab"
   done < <(fstab_swap_entries)
@@ -94,10 +95,15 @@ set_up_swap() {
   if disables_swap; then
     keep_swap_off
     ! swap_is_on || switch_swap_off
-  elif [ -e "$swap_drop_in" ]; then
-    rm -f "$swap_drop_in"
-    run systemctl daemon-reload
+  else
+    remove_swap_drop_in
   fi
+}
+
+remove_swap_drop_in() {
+  [ -e "$swap_drop_in" ] || return 0
+  rm -f "$swap_drop_in"
+  run systemctl daemon-reload
 }
 
 # The mask is for fstab and the generators. The drop-in is for everything else, such as a cloud's agent.

@@ -43,8 +43,15 @@ describe("the next boot of a host", () => {
         assert.equal(findings(), "");
     });
 
+    it("ignores the entry of a swap file that was deleted", () => {
+        host.write("etc/fstab", `${host.path}/swap\\0401 none swap sw\n`);
+        assert.equal(findings(), "");
+        host.write("swap 1", "");
+        assert.match(findings(), /^red\t.* in line 1 /);
+    });
+
     it("only warns if kubelet tolerates swap, and only while swap is off", () => {
-        host.write("etc/fstab", "/a none swap sw 0 0\n");
+        host.write("etc/fstab", "/dev/a none swap sw 0 0\n");
         assert.match(findings({ SWAP_ALLOWED: "yes" }), /^yellow\tswap is off, but/);
         host.write("var/lib/kubelet/config.yaml", "failSwapOn: false\n");
         assert.match(findings(), /^yellow\tswap is off, but/);
@@ -107,6 +114,7 @@ describe("the next boot of a host", () => {
             findings(),
             /b.conf keeps the kernel module overlay .*\n.*b.conf keeps the kernel module br_netfilter/,
         );
+        assert.match(findings({ ROLE: "etcd" }), /^[^\n]* module overlay [^\n]*\n$/);
     });
 
     it("finds services that are not enabled", () => {
