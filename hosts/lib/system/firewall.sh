@@ -46,7 +46,7 @@ follow_firewall() {
   # keepalived stops at the end of the run that removes virtualIp. Until then, it would take the address without VRRP.
   if [ "$1" = load-balancer ] && [ -e /etc/kubeadm-ha/keepalived.conf ] && [[ $FIREWALL_OPENINGS != *vrrp* ]]; then openings+=(vrrp); fi
   mkdir -p "$(dirname "$firewall_marker")"
-  touch "$firewall_marker-$1" && sync "$firewall_marker-$1"
+  touch "$firewall_marker-$1" && sync --data "$firewall_marker-$1"
   set_openings "$1" "${openings[@]}"
 }
 
