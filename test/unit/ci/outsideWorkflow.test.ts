@@ -21,10 +21,11 @@ describe("weekly workflow with internet access (examples/ci/outside.yml)", () =>
     it("installs packages on the distributions in the README", () => {
         const readme = readFileSync(join(projectFolder, "README.md"), "utf8").replaceAll(/\s+/g, " ");
         const [, named] = /`examples\/ci\/outside\.yml` tests (.+?) with the official ones/.exec(readme) ?? [];
-        const images = named?.match(/(Debian|Ubuntu) [\d., and]+\d/g) ?? [];
+        const images = named?.match(/(Debian|Ubuntu|Rocky) [\d., and]+\d/g) ?? [];
         const expected = images.flatMap((words) => {
             const [distribution, ...versions] = words.split(/, | and | /).filter(Boolean);
-            return versions.map((version) => `${distribution.toLowerCase()}:${version}`);
+            const image = distribution === "Rocky" ? "rockylinux/rockylinux" : distribution.toLowerCase();
+            return versions.map((version) => `${image}:${version}`);
         });
         assert.deepEqual(jobs.packages.strategy.matrix.image, expected);
     });
