@@ -2,6 +2,7 @@ import type { ClusterPlan } from "../../config/clusterPlan";
 import { namedAddon, networkAddons } from "../../config/networkAddons";
 import { apiServerPort } from "../../config/schema/formats";
 import { nodeAddress } from "../../config/schema/nodeAddress";
+import { nodePortRange } from "../../config/schema/nodePorts";
 import type { Role } from "./hostSettings";
 
 interface SystemHost {
@@ -58,20 +59,6 @@ function ofNode(plan: ClusterPlan): string[] {
         ...(addon ? networkAddons[addon].ports : []),
         ...podSubnet.split(",").map(asListed),
     ];
-}
-
-/** The forms are FIRST-LAST, FIRST+MORE and PORT. Source: kubernetes/apimachinery, pkg/util/net/port_range.go */
-function nodePortRange({ kubeadm }: ClusterPlan): string {
-    const given = (kubeadm.clusterConfiguration.apiServer?.extraArgs ?? [])
-        .filter(({ name }) => name === "service-node-port-range")
-        .at(-1);
-    const range = /^(\d+)(?:([-+])(\d+))?$/.exec(given?.value.trim() ?? "");
-    if (!range) {
-        return "30000-32767";
-    }
-    const [, first, sign, second] = range;
-    const last = sign === "+" ? Number(first) + Number(second) : Number(second ?? first);
-    return last === Number(first) ? `${last}` : `${Number(first)}-${last}`;
 }
 
 /** Returns a subnet as ufw lists it, so that a host finds its rule again: IPv6 in the shortest form. */

@@ -6,7 +6,7 @@ export const hostSystemFields = {
         .enum(["permissive", "keep"])
         .optional()
         .describe(
-            "`permissive` switches enforcing SELinux to that mode, now and at each boot. `keep` leaves the mode as it is. Default: a new host with enforcing SELinux is refused.",
+            "`permissive` switches enforcing SELinux to that mode, now and at each boot. `keep` leaves the mode as it is. With both, this program's nginx, keepalived and timers run unconfined. Default: a new host with enforcing SELinux is refused.",
         )
         .meta({ examples: ["permissive"] }),
     firewall: z

@@ -4,6 +4,7 @@ set -euo pipefail
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/load-balancer/nginx.sh"
+. "$STEP_LIB/system/firewall.sh"
 
 ready() { curl -sk --max-time 2 -o /dev/null --fail "https://$1/readyz"; }
 
@@ -15,6 +16,7 @@ for back_end in $(new_back_ends); do
   wait_until 120 "the new master at $back_end answers /readyz" ready "$back_end"
 done
 use_nginx_conf
+follow_load_balancer_firewall
 mkdir -p "$(dirname "$serves_joined_masters")"
 touch "$serves_joined_masters"
 say "forwards to $(back_ends_of "$nginx_conf" | paste -sd ' ')"

@@ -60,5 +60,5 @@ run systemctl start kubeadm-ha-load-balancer || true # an interrupted run may ha
 run systemctl disable kubeadm-ha-virtual-ip || true
 rm -f "$keepalived_conf" /etc/systemd/system/kubeadm-ha-virtual-ip.service
 run systemctl daemon-reload
-if has_opened_firewall load-balancer; then (. /etc/kubeadm-ha/load-balancer.conf && follow_firewall load-balancer); fi
+follow_load_balancer_firewall
 say "no longer has the virtual IP address $address"

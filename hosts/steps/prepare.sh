@@ -114,7 +114,7 @@ refuse_unfit_host
 mv -f "$host_conf.new" "$host_conf"
 carry_cluster_id
 follow_selinux
-follow_firewall node
+if has_joined; then follow_firewall node keep; else follow_firewall node; fi # an adopted cluster ignores a new podSubnet
 follow_network_manager
 . "$STEP_LIB/packages/kubernetes.sh"
 . "$STEP_LIB/node/interrupted.sh"

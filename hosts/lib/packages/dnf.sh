@@ -60,8 +60,9 @@ is_as_packaged() {
 refresh_package_lists() { run call_dnf makecache --refresh; }
 
 install_distribution_packages() {
-  run call_dnf install --assumeyes "$@" || die "dnf could not install $*" \
-    "check that a repository of this host has it (RHEL needs a subscription or a mirror), then run 'pulumi up' again"
+  local advice="check that a repository of this host has it (RHEL needs a subscription or a mirror)"
+  if [[ $* == *kernel-modules-extra-* ]]; then advice+="; if none has the modules for this kernel any more, run 'dnf upgrade' and reboot"; fi
+  run call_dnf install --assumeyes "$@" || die "dnf could not install $*" "$advice, then run 'pulumi up' again"
 }
 
 # As with apt, a repository that is not needed may be unreachable. Without --allowerasing, dnf removes no conflicting package.

@@ -3,7 +3,8 @@
 #   FIREWALL_OPENINGS  words: "6443/tcp", "30000-32767/udp", "vrrp", or a subnet of pods
 #   FIREWALL_PLACES    addresses and interfaces of this host at which the others reach it
 # A host can be a node and a load balancer, so each rule has an OWNER: "node" or "load-balancer". The owner is written
-# into the rule itself. So a rule of the user is never taken for ours, even if it is added later.
+# into the rule itself. So a rule of the user is not taken for ours. A source of a zone of firewalld cannot have an
+# owner: adding it once more changes nothing, so the user may count on one that we have added.
 
 [[ -v lib_firewall ]] && return
 readonly lib_firewall=1
@@ -35,29 +36,41 @@ opens_firewall_later() {
     && ! has_opened_firewall "$([ "$ROLE" = load-balancer ] && echo load-balancer || echo node)"
 }
 
-# follow_firewall OWNER
+# follow_firewall OWNER [FORMER-PODS]
 follow_firewall() {
-  local openings
+  local openings port
   if [ "${FIREWALL:-}" != open ]; then
-    close_firewall "$1"
+    close_firewall "$1" hand-over
     return
   fi
   read -ra openings <<<"$FIREWALL_OPENINGS"
   # keepalived stops at the end of the run that removes virtualIp. Until then, it would take the address without VRRP.
   if [ "$1" = load-balancer ] && [ -e /etc/kubeadm-ha/keepalived.conf ] && [[ $FIREWALL_OPENINGS != *vrrp* ]]; then openings+=(vrrp); fi
+  # nginx gets a new port late in the run, or never if a step refuses the change.
+  if [ "$1" = load-balancer ] && [ -e /etc/kubeadm-ha/nginx.conf ]; then
+    port=$(sed -n 's/^ *listen \([0-9]*\) .*/\1/p' /etc/kubeadm-ha/nginx.conf)
+    if [[ -n $port && " $FIREWALL_OPENINGS " != *" $port/tcp "* ]]; then openings+=("$port/tcp"); fi
+  fi
   mkdir -p "$(dirname "$firewall_marker")"
   touch "$firewall_marker-$1" && sync --data "$firewall_marker-$1"
-  set_openings "$1" "${openings[@]}"
+  set_openings "$1" "${2:-remove}" "${openings[@]}"
 }
 
-# close_firewall OWNER
+# Closes what was open only for the former configuration of nginx or keepalived.
+follow_load_balancer_firewall() {
+  if has_opened_firewall load-balancer; then (. /etc/kubeadm-ha/load-balancer.conf && follow_firewall load-balancer); fi
+}
+
+# close_firewall OWNER [FORMER-PODS]
 close_firewall() {
   has_opened_firewall "$1" || return 0
-  set_openings "$1"
+  set_openings "$1" "${2:-remove}"
   rm -f "$firewall_marker-$1"
 }
 
-# set_openings OWNER OPENING…: also in a firewall that is off, because the user may switch it on.
+# set_openings OWNER FORMER-PODS OPENING…: also in a firewall that is off, because the user may switch it on.
+# FORMER-PODS is for opened subnets that are not among the openings: "remove", "keep", or "hand-over", which removes their
+# rules and leaves firewalld's source to the user.
 set_openings() {
   if command -v firewall-cmd >/dev/null; then set_firewalld_openings "$@"; fi
   if command -v ufw >/dev/null; then set_ufw_openings "$@"; fi

@@ -10,17 +10,19 @@ readonly lib_firewalld=1
 
 firewalld_runs() { systemctl --quiet is-active firewalld 2>/dev/null; }
 
-# set_firewalld_openings OWNER OPENING…
+# set_firewalld_openings OWNER FORMER-PODS OPENING…
 set_firewalld_openings() {
   local priority=32001 zones
   if [ "$1" = load-balancer ]; then priority=32002; fi
   if firewalld_runs; then
     zones=$(cluster_zones firewall-cmd) || die_of_firewalld
-    set_rich_rules firewall-cmd "$priority" "$(wanted_rich_rules "$priority" "$zones" "${@:2}")"
-    set_rich_rules 'firewall-cmd --permanent' "$priority" "$(wanted_rich_rules "$priority" "$zones" "${@:2}")"
+    set_rich_rules firewall-cmd "$priority" "$(wanted_rich_rules "$priority" "$zones" "${@:3}")" "$2"
+    set_rich_rules 'firewall-cmd --permanent' "$priority" "$(wanted_rich_rules "$priority" "$zones" "${@:3}")" "$2"
   else
-    zones=$(cluster_zones firewall-offline-cmd) || die_of_firewalld
-    set_rich_rules firewall-offline-cmd "$priority" "$(wanted_rich_rules "$priority" "$zones" "${@:2}")"
+    # Only a running firewalld knows the zone that NetworkManager gives an interface.
+    zones=$(opened_zones firewall-offline-cmd "$priority") || die_of_firewalld
+    zones=$(cluster_zones firewall-offline-cmd "$zones") || die_of_firewalld
+    set_rich_rules firewall-offline-cmd "$priority" "$(wanted_rich_rules "$priority" "$zones" "${@:3}")" "$2"
   fi
 }
 
@@ -34,17 +36,22 @@ zone_entries() {
     /^[ \t]+rule / { sub(/^[ \t]+/, ""); print zone, $0 }'
 }
 
-# cluster_zones COMMAND: prints the zones in which packets of the other hosts arrive: those of the cluster's interfaces,
-# and those that have this host's network as a source.
+# opened_zones COMMAND PRIORITY: prints the zones that have our rules for ports, on one line.
+opened_zones() {
+  zone_entries "$1" | awk -v mark="priority=\"$2\"" '$3 == mark && !/ source address=/ { print $1 }' | sort -u | paste -sd ' '
+}
+
+# cluster_zones COMMAND [ZONES]: prints the zones in which packets of the other hosts arrive: those of the cluster's interfaces,
+# and those that have this host's network as a source. An interface without a zone counts as in ZONES, or in the default one.
 cluster_zones() {
   local entries default device zone kind subnet
   entries=$(zone_entries "$1") && default=$($1 --get-default-zone 2>>"$STEP_LOG") || return 1
   for device in $(cluster_interfaces); do
-    awk -v device="$device" -v zone="$default" '$2 == "interface" && $3 == device { zone = $1 } END { print zone }' <<<"$entries"
+    awk -v device="$device" -v zone="${2:-$default}" '$2 == "interface" && $3 == device { zone = $1 } END { print zone }' <<<"$entries"
     while read -r zone kind subnet; do
       if [[ $kind == source && $subnet == */* && ! $zone =~ ^(block|drop)$ && -n $(ip -oneline address show dev "$device" to "$subnet" 2>/dev/null) ]]; then echo "$zone"; fi
     done <<<"$entries"
-  done | sort -u
+  done | tr ' ' '\n' | sort -u
 }
 
 # A host that is reached through NAT does not have its address: then the interface of its default route counts.
@@ -70,8 +77,8 @@ wanted_rich_rules() {
   done
 }
 
-# set_rich_rules COMMAND PRIORITY RULES: makes RULES the only ones of this priority. A source exists only while its rule
-# does, so that an interrupted run leaves none without an owner.
+# set_rich_rules COMMAND PRIORITY RULES FORMER-PODS: makes RULES the only ones of this priority. A source comes after its rule
+# and goes before it, so that an interrupted run leaves none without an owner.
 set_rich_rules() {
   local entries present line subnet added='' removed=''
   entries=$(zone_entries "$1") || die_of_firewalld
@@ -83,12 +90,17 @@ set_rich_rules() {
     added+=$line$'\n'
   done < <(grep -vxF -e "$present" <<<"$3" | grep . || true)
   removed=$(grep -vxF -e "$3" <<<"$present" || true)
+  if [ "$4" = keep ]; then removed=$(grep -vF ' source address=' <<<"$removed" || true); fi
   change_rich_rules "$1" add "$added"
   for subnet in $(source_of_rule "$added$present"); do
-    if [[ $removed == *"\"$subnet\""* ]]; then
-      ! grep -qxF "trusted source $subnet" <<<"$entries" || call_firewalld "$1" --zone=trusted "--remove-source=$subnet"
-    else
+    if [[ $removed != *"\"$subnet\""* ]]; then
       grep -q " source $subnet$" <<<"$entries" || call_firewalld "$1" --zone=trusted "--add-source=$subnet"
+    elif ! grep -qxF "trusted source $subnet" <<<"$entries"; then
+      continue
+    elif [ "$4" = remove ]; then
+      call_firewalld "$1" --zone=trusted "--remove-source=$subnet"
+    elif [ "$1" != firewall-cmd ]; then
+      say "leaves $subnet as a source of firewalld's zone trusted, because pods need it. From now on, it is yours to remove"
     fi
   done
   change_rich_rules "$1" remove "$removed"

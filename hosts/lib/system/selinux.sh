@@ -18,7 +18,7 @@ enforces_after_boot() { has_selinux && grep -qsiE '^ *SELINUX="?enforcing' "$sel
 
 # For a new host.
 check_selinux() {
-  local advice="set 'selinux: permissive', or 'selinux: keep' to leave it so"
+  local advice="set 'selinux: permissive', or 'selinux: keep' to leave it so; with both, the services of kubeadm-ha (nginx, keepalived, timers) run unconfined"
   if [ -n "${SELINUX_SETTING:-}" ]; then
     :
   elif [ "$(selinux_mode)" = Enforcing ]; then
@@ -29,6 +29,9 @@ check_selinux() {
 }
 
 follow_selinux() {
+  if [ "${SELINUX_SETTING:-}" = keep ] && [ "$(selinux_mode)" = Enforcing ]; then
+    say "keeps SELinux enforcing; the services of kubeadm-ha (nginx, keepalived, timers) run unconfined"
+  fi
   [ "${SELINUX_SETTING:-}" = permissive ] || return 0
   if enforces_after_boot; then sed -i --follow-symlinks -E 's/^ *SELINUX="?enforcing.*/SELINUX=permissive/I' "$selinux_config"; fi
   [ "$(selinux_mode)" = Enforcing ] || return 0

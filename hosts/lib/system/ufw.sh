@@ -8,17 +8,17 @@ readonly lib_ufw=1
 
 ufw_is_active() { command -v ufw >/dev/null && [[ $(ufw status 2>/dev/null) == 'Status: active'* ]]; }
 
-# set_ufw_openings OWNER OPENING…
+# set_ufw_openings OWNER FORMER-PODS OPENING…
 set_ufw_openings() {
   local comment="kubeadm-ha $1" rules wanted rule
   rules=$(ufw show added 2>>"$STEP_LOG" | sed -n 's/^ufw //p') || die_of_ufw
-  wanted=$(wanted_ufw_rules "${@:2}")
+  wanted=$(wanted_ufw_rules "${@:3}")
   while read -r rule; do
     # ufw would replace a rule for the same packets, even one that denies them.
     if [ -n "$rule" ] && ! as_allowing <<<"$rules" | grep -xF "$rule" >/dev/null; then add_ufw_rule "$rule" "$comment"; fi
   done <<<"$wanted"
   while read -r rule; do
-    if grep -qxF "$rule" <<<"$wanted"; then continue; fi
+    if grep -qxF "$rule" <<<"$wanted" || [[ $2 == keep && $rule == *'allow from '* ]]; then continue; fi
     say "removes its rule '$rule' from ufw"
     # shellcheck disable=SC2086  # separate words
     run ufw ${rule/allow/delete allow} || die_of_ufw

@@ -50,6 +50,29 @@ describe("settings for the firewall, SELinux and NetworkManager", () => {
         assert.ok(warnings.some((words) => words.includes("does not know the ports")));
     });
 
+    const warningsOf = (changes: Partial<ClusterConfig>) =>
+        planCluster({ ...plain, firewall: "open", ...changes })
+            .warnings.filter((words) => words.startsWith("cluster.firewall"))
+            .join("\n");
+
+    it("warn of settings that may give the add-on other ports", () => {
+        const of = (network: ClusterConfig["network"]) => warningsOf({ network });
+        assert.match(of({ cni: "calico", cniSource: "https://example.com/calico.yaml" }), /network\.cniSource/);
+        assert.match(of({ cni: "calico", cniEnv: { FELIX_WIREGUARDENABLED: "true" } }), /cniEnv\.FELIX_WIREGUARD/);
+        assert.match(of({ cni: "cilium", cniValues: { tunnelProtocol: "geneve" } }), /cniValues\.tunnelProtocol/);
+        assert.equal(of({ cni: "calico", cniEnv: { FELIX_VXLANMTU: "1400" } }), "");
+        assert.equal(of({ cni: "cilium", cniValues: { MTU: 1400 } }), "");
+    });
+
+    it("warn of NodePorts below 30000, which open the ports of other programs", () => {
+        const of = (value: string) => {
+            const apiServer = { extraArgs: [{ name: "service-node-port-range", value }] };
+            return warningsOf({ kubeadm: { clusterConfiguration: { apiServer } } });
+        };
+        assert.match(of("80-32767"), /80-32767.*other programs/);
+        assert.equal(of("30000-40000"), "");
+    });
+
     it("open both networks of pods with dual stack, in the form in which ufw lists them", () => {
         const network = { podSubnet: "10.244.0.0/16,FD00:10:244:0::/56" };
         const places = placesOf(planCluster(dualStackCluster({ network, firewall: "open" })));

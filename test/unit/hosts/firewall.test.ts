@@ -113,6 +113,45 @@ describe("the firewall of a host", function () {
         assert.match(host.read("ufw"), /vrrp/);
     });
 
+    it("keeps the port on which nginx listens, until nginx has the new one", () => {
+        const listen = (number: number) =>
+            host.write("etc/kubeadm-ha/nginx.conf", `    listen ${number} so_keepalive=on;\n`);
+        host.write("etc/kubeadm-ha/load-balancer.conf", "FIREWALL=open FIREWALL_OPENINGS=9443/tcp");
+        listen(8443);
+        open("8443/tcp", {}, "load-balancer");
+        open("9443/tcp", {}, "load-balancer");
+        assert.deepEqual(lines("runtime"), [port("public", "8443", 32002), port("public", "9443", 32002)]);
+        listen(9443);
+        run("follow_load_balancer_firewall");
+        assert.deepEqual(lines("runtime"), [port("public", "9443", 32002)]);
+    });
+
+    it("leaves the pods in the zone 'trusted' when 'open' becomes 'keep', and says so", () => {
+        open("6443/tcp 10.244.0.0/16");
+        const { stderr } = attempt("follow_firewall node", { FIREWALL: "keep" });
+        assert.match(stderr, /leaves 10.244.0.0\/16 as a source/);
+        const source = ["trusted source 10.244.0.0/16"];
+        assert.deepEqual([lines("runtime"), lines("permanent"), lines("ufw")], [source, source, []]);
+    });
+
+    it("keeps the former subnet of pods on a node that has joined, until it leaves", () => {
+        open("6443/tcp 10.244.0.0/16");
+        run("follow_firewall node keep", { FIREWALL: "open", FIREWALL_OPENINGS: "10.9.0.0/16" });
+        for (const file of ["runtime", "permanent", "ufw"]) {
+            assert.equal(host.read(file).match(/10\.244\./g)?.length, 2, file);
+            assert.doesNotMatch(host.read(file), /6443/);
+        }
+        run("close_firewall node");
+        assert.deepEqual([...lines("runtime"), ...lines("permanent"), ...lines("ufw")], []);
+    });
+
+    it("stays in its zone while firewalld is stopped, and does not know the zones from NetworkManager", () => {
+        host.write("runtime", "internal interface eth1\n");
+        open("6443/tcp 10.244.0.0/16");
+        open("10250/tcp", { STOPPED: "yes" });
+        assert.deepEqual(lines("permanent"), [port("internal", "10250")]);
+    });
+
     it("neither replaces nor removes a rule of the user", () => {
         const firewalld = ["trusted source 10.244.0.0/16", 'public rule port port="6443" protocol="tcp" accept'];
         const ufw = ["allow 6443/tcp", "deny log 10250/tcp comment 'mine'", "route reject from 10.244.0.0/16"];

@@ -124,6 +124,12 @@ describe("a host of the RHEL family", function () {
             ]);
         });
 
+        it("advise a newer kernel if the modules for this one cannot be had", () => {
+            const script = "install_distribution_packages tar kernel-modules-extra-6.12.0-55.el10.x86_64";
+            assert.equal(attempt("packages/manager", script, { FAILING: "install" }).status, 1);
+            assert.match(reason(), /'dnf upgrade' and reboot/);
+        });
+
         it("tell an edited configuration file from the packaged one", () => {
             const packaged = 'disabled_plugins = ["cri"]\n';
             const sum = createHash("sha256").update(packaged).digest("hex");
@@ -158,6 +164,11 @@ describe("a host of the RHEL family", function () {
             assert.deepEqual(state(), ["", config("enforcing")]);
             withMode("Enforcing", "follow_selinux", { SELINUX_SETTING: "permissive" });
             assert.deepEqual(state(), ["setenforce 0\n", config("permissive")]);
+        });
+
+        it("does not confine our services, which the refusal and the step say", () => {
+            assert.match(withMode("Enforcing", "check_selinux"), /'selinux: keep'.*unconfined/);
+            assert.match(withMode("Enforcing", "follow_selinux 2>&1", { SELINUX_SETTING: "keep" }), /unconfined/);
         });
 
         it("changes the commands of services only where it is enabled", () => {
