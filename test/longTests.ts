@@ -99,6 +99,7 @@ export const subjects: Record<string, string[]> = {
     upgradeTakenBack: upgradeCode,
     verify: ["cli/verify", "cli/podNetwork.ts", "hosts/verify", "hosts/status"],
     virtualIp: ["hosts/lib/load-balancer", "hosts/check-load-balancer", "components/loadBalancer"],
+    virtualMachine: ["lab", "hosts/lib/node", "hosts/steps/prepare.sh"],
 };
 
 export const longTests = Object.keys(subjects);

@@ -3,6 +3,8 @@ export const scenarios: Record<string, string> = {
     cluster: "Create, grow to five masters, lose the first one, shrink, change a setting, restore a snapshot, destroy",
     init: "An interrupted `kubeadm init` never leads to a second cluster",
     hosts: "Hosts with different networks, shells and SSH settings, a proxy, and Debian 13",
+    virtualMachine:
+        "A worker with its own kernel, cgroup v2, AppArmor and swap: join, reboot, power cut, leave. A lab host inside it",
     packages: "Packages from apt repositories, and from a bundle over HTTP",
     install: "Install the npm package, run `init` and `pulumi up`: for a list of hosts, and for a running cluster",
     package: "Programs with a Helm chart, with their own machines, and in other languages",

@@ -74,6 +74,7 @@ const earlierSoftware: Record<string, string[]> = {
     upgradeExternalEtcd: [previousBundle],
     upgradeInterrupted: [previousBundle],
     upgradeTakenBack: [previousBundle],
+    virtualMachine: ["lab-vm"],
 };
 
 /** The stages of each test command. */
