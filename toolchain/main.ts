@@ -11,7 +11,7 @@ import { runMain } from "./runMain";
 async function main(): Promise<void> {
     const { args: names } = new Command("npm run toolchain --")
         .description(
-            "Downloads or builds programs. 'new-release VERSION' adds a Kubernetes release to those with bundles.",
+            "Downloads or builds programs. 'new-release VERSION [GO_VERSION]' adds a Kubernetes release to those with bundles.",
         )
         .argument(
             "[pieces...]",
@@ -19,7 +19,7 @@ async function main(): Promise<void> {
         )
         .parse();
     if (names[0] === "new-release") {
-        return newRelease(names[1]);
+        return newRelease(names[1], names[2]);
     }
     const started = Date.now();
     const wanted = names.length > 0 ? names.map((name) => pieceNamed(name, pieces)) : piecesForThisMachine();

@@ -2,7 +2,7 @@ import { dnfRootfs } from "../lab/dnfRootfs";
 import { labRootfs } from "../lab/rootfs";
 import { labVmImage } from "../lab/vmImage";
 import { goPiece } from "./go";
-import { bundle, earlierBundles } from "./kubernetes/bundle";
+import { bundle, derivedBundles, earlierBundles } from "./kubernetes/bundle";
 import { kubernetesE2e } from "./kubernetes/kubernetesE2e";
 import { oldContainerd } from "./kubernetes/oldContainerd";
 import type { Piece } from "./piece";
@@ -23,6 +23,7 @@ export const neededPieces: Piece[] = [engine, ...plugins, shfmt, bundle, ...piec
 export const pieces: Piece[] = [
     ...neededPieces,
     ...earlierBundles,
+    ...derivedBundles,
     ...labRootfs.slice(1),
     labVmImage,
     dnfRootfs,

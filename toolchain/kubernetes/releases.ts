@@ -1,13 +1,27 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { BundleVersion } from "./versions";
+import type { BundleVersion, EtcdVersion } from "./versions";
+
+/** The file of a release in releases/. With `go` or `condaForge`, its bundle is derived from the default one. */
+export interface Release extends BundleVersion {
+    /** The Go that compiles Kubernetes, if the project's is too old for it. */
+    go?: string;
+    /** The build string of conda-forge's packages for linux-64. They save compiling Kubernetes. */
+    condaForge?: string;
+    /** The etcd that masters get before the upgrade to this release (hosts/lib/etcd/before-upgrade.sh). */
+    etcdBefore?: EtcdVersion;
+}
 
 const folder = join(__dirname, "releases");
 
 /** All releases that there are bundles of, newest first. `npm run toolchain -- new-release VERSION` adds one. */
-const releases = readdirSync(folder)
-    .filter((name) => /^[\d.]+\.json$/.test(name))
-    .map((name): BundleVersion => JSON.parse(readFileSync(join(folder, name), "utf8")))
+export const releases: Release[] = readdirSync(folder)
+    .filter((name) => name.endsWith(".json"))
+    .map((name): Release => JSON.parse(readFileSync(join(folder, name), "utf8")))
     .sort((one, other) => other.kubernetes.localeCompare(one.kubernetes, undefined, { numeric: true }));
 
-export const [newestVersion, ...earlierVersions] = releases;
+/** Releases whose bundles take the node software from the default bundle. */
+export const derivedVersions: Release[] = releases.filter(({ go, condaForge }) => go ?? condaForge);
+
+/** The first is the default of the lab and the tests. */
+export const [newestVersion, ...earlierVersions] = releases.filter((release) => !derivedVersions.includes(release));

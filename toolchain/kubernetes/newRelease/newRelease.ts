@@ -5,6 +5,7 @@ import { factsFile, factsOf, type ReleaseFacts, recordedBefore } from "../../../
 import { minorOf } from "../../../config/schema/kubernetesVersions";
 import { type GoCommand, goCommand } from "../../go";
 import { type GoPart, goParts } from "../goParts";
+import type { Release } from "../releases";
 import type { BundleVersion } from "../versions";
 import { changes, inWords } from "./changes";
 import { sourceFacts } from "./sourceFacts";
@@ -17,18 +18,23 @@ const releases = join(kubernetesFolder, "releases");
  * Adds a Kubernetes release: its file in releases/ with the versions that kubeadm deploys, missing wrapper modules, and
  * facts about its minor version for the validation of configurations. Lists what has changed in the source since the
  * previous minor version. Needs Go 1.21 or newer, and jq.
+ * @param goVersion for a release that needs a newer Go than the project's
  */
-export async function newRelease(version = ""): Promise<void> {
+export async function newRelease(version = "", goVersion?: string): Promise<void> {
     if (!/^1\.\d+\.\d+(-\w+\.\d+)?$/.test(version)) {
         throw new Error("Name the release, for example: npm run toolchain -- new-release 1.38.0");
     }
     const go = await goCommand(() => Promise.reject(new Error("Install Go 1.21 or newer, then run this again.")));
+    if (goVersion) {
+        go.env.GOTOOLCHAIN = `go${goVersion}`;
+    }
     const { Dir: kubernetes, Info: info } = fetched(go, `k8s.io/kubernetes@v${version}`);
     const deployed = versionsIn(readFileSync(join(kubernetes, "cmd/kubeadm/app/constants/constants.go"), "utf8"));
-    const release: BundleVersion = {
+    const release: Release = {
         kubernetes: version,
         released: JSON.parse(readFileSync(info, "utf8")).Time,
         ...deployed,
+        go: goVersion,
     };
     write(join(releases, `${version}.json`), release);
     for (const part of goParts(release)) {
