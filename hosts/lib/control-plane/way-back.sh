@@ -31,7 +31,7 @@ goes_back() {
   newest=$({
     installed_version
     if upgrade_begun; then cut -d' ' -f1,2 "$upgrade_marker" | tr ' ' '\n'; fi
-  } | sort --version-sort | tail -n 1)
+  } | newest_version)
   is_way_back "$newest" "$KUBERNETES_VERSION"
 }
 
