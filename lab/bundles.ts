@@ -17,7 +17,7 @@ export function finishedBundles(): FinishedBundle[] {
               .map((name) => join(pieces, name))
               .sort(byAge)
         : []) {
-        const version = /\/bundle-(\d+\.\d+\.\d+)-[0-9a-f]{12}$/.exec(folder)?.[1];
+        const version = /\/bundle-(\d+\.\d+\.\d+(-rc\.\d+)?)-[0-9a-f]{12}$/.exec(folder)?.[1];
         if (version) {
             newest.set(version, { version, folder });
         }
