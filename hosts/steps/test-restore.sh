@@ -75,7 +75,7 @@ get_newest_snapshot
 refuse_unsuitable_snapshot "$test_folder/$name"
 say "restores the snapshot $name in a temporary etcd"
 SECONDS=0
-run in_test_container etcdutl snapshot restore "$test_folder/$name.db" --data-dir "$test_folder/data" --bump-revision 1000000000 --mark-compacted \
+run in_test_container "$(snapshot_program)" snapshot restore "$test_folder/$name.db" --data-dir "$test_folder/data" --bump-revision 1000000000 --mark-compacted \
   || die "etcd cannot restore the snapshot $name"
 # It needs no protection against power losses, and should not slow down this host's member. No name can be resolved there.
 in_test_container etcd --data-dir "$test_folder/data" --unsafe-no-fsync --listen-client-urls "$for_clients" --advertise-client-urls "$for_clients" \

@@ -14,10 +14,25 @@ readonly oldest_beside_37=3.6.11
 # too_old_beside OLD NEW: checks whether a member of the version OLD cannot run beside one of the version NEW.
 too_old_beside() { [[ $2 == 3.7.* ]] && is_way_back "$oldest_beside_37" "$1"; }
 
+# Members should have this version before an upgrade to 3.6. Earlier ones can keep removed members and promoted learners in
+# their data, with which 3.6 does not start. kubeadm 1.33 deploys 3.5.21 or 3.5.24, and has no step in between.
+# Source: https://etcd.io/docs/v3.7/upgrades/upgrade_3_6/
+readonly advised_before_36=3.5.32
+
+# lacks_fixes_for OLD NEW: checks whether etcd advises against an upgrade between these versions. Most clusters survive it.
+lacks_fixes_for() { [[ $1 == 3.5.* && $2 == 3.6.* ]] && is_way_back "$advised_before_36" "$1"; }
+
+# warn_of_missing_fixes OLD NEW
+warn_of_missing_fixes() {
+  ! lacks_fixes_for "$1" "$2" \
+    || say "warning: etcd 3.6 may not start after $1, which is older than $advised_before_36: see docs/operations/upgrades.md, To Kubernetes 1.34"
+}
+
 # refuse_older_members VERSION: refuses to run a member of this version if another member is too old.
 refuse_older_members() {
   local old
   old=$({ etcdctl endpoint status --cluster --write-out fields 2>>"$STEP_LOG" || true; } | sed -n 's/^"Version" : "\(.*\)"$/\1/p' | sort --version-sort | head -n 1)
+  warn_of_missing_fixes "$old" "$1"
   [ -z "$old" ] || ! too_old_beside "$old" "$1" \
     || die "this member would run etcd $1, and another one runs $old: members older than $oldest_beside_37 cannot run beside it" \
       "update or remove the older member first: see docs/operations/upgrades.md, To Kubernetes 1.37"

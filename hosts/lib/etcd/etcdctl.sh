@@ -43,4 +43,6 @@ in_etcd_image() {
     2> >(grep -v level=warning >&2)
 }
 
-have_image() { crictl inspecti "$1" >/dev/null 2>&1 || run crictl pull "$1" || die "the image $1 could not be pulled"; }
+get_image() { crictl inspecti "$1" >/dev/null 2>&1 || run crictl pull "$1"; }
+
+have_image() { get_image "$1" || die "the image $1 could not be pulled"; }

@@ -65,6 +65,7 @@ refuse_unsupported_etcd() {
   ! too_old_beside "$from" "$to" \
     || die "this member runs etcd $from, and the configuration makes it $to: members older than $oldest_beside_37 cannot run beside it" \
       "set etcd.version to $oldest_beside_37-0 and run 'pulumi up', then set it to $to-0 and run it again"
+  warn_of_missing_fixes "$from" "$to"
 }
 
 change_member() {

@@ -83,7 +83,7 @@ stage_restore() {
   cp "$snapshots/$1.db" "$copy"
   name=$(flag_of_member name) peer=$(flag_of_member initial-advertise-peer-urls)
   difference=$(($(described "$(<"$restoring/replaced")" revision) - $(described "$1" revision)))
-  run in_member etcdutl snapshot restore "$copy" --data-dir "$restored" --bump-revision $((1000000000 + (difference > 0 ? difference : 0))) --mark-compacted \
+  run in_member "$(snapshot_program)" snapshot restore "$copy" --data-dir "$restored" --bump-revision $((1000000000 + (difference > 0 ? difference : 0))) --mark-compacted \
     --name "$name" --initial-cluster "$name=$peer" --initial-advertise-peer-urls "$peer" --initial-cluster-token "restored-$(date +%s)" \
     || die "etcd could not restore the snapshot $1"
   rm -f "$copy"

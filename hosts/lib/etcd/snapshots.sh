@@ -8,6 +8,7 @@ readonly lib_snapshots=1
 . "$STEP_LIB/core/disk.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/etcd/etcd.sh"
+. "$STEP_LIB/node/manifests.sh"
 
 readonly snapshots=/var/lib/kubeadm-ha/snapshots
 # Regular snapshots may use this share of the free disk space, in percent.
@@ -28,7 +29,7 @@ keep_snapshot() {
   keys=$(encryption_keys)
   say "saves a snapshot of etcd in $snapshots/$1.db"
   etcdctl snapshot save "$taken" >>"$STEP_LOG" 2>&1 || die "etcd could not save a snapshot"
-  state=$(in_member etcdutl snapshot status "$taken" --write-out json 2>>"$STEP_LOG") || die "the new snapshot of etcd is damaged" "look at the disk of this host"
+  state=$(in_member "$(snapshot_program)" snapshot status "$taken" --write-out json 2>>"$STEP_LOG") || die "the new snapshot of etcd is damaged" "look at the disk of this host"
   describe_snapshot "$taken" "$state" "$keys" >"$snapshots/$1.conf"
   # etcd's data may be on a different disk, so the snapshot is copied. The copy gets its final name only when it is
   # complete.
@@ -37,6 +38,17 @@ keep_snapshot() {
   remove_older "$kept_snapshots" 'before-*'
   remove_older "$kept_snapshots" 'replaced-*'
   remove_older "$([ "${SNAPSHOTS_KEPT:-0}" = 0 ] && echo "$kept_snapshots" || echo "$SNAPSHOTS_KEPT")" '[0-9]*'
+}
+
+# Prints the program in etcd's image that checks and restores snapshots. The images that Kubernetes built itself, up to
+# 3.5.21-0 and 3.6.4-0, have no etcdutl. etcdctl of 3.5 has the same commands, and the image 3.6.4-0 contains one.
+# Source: cluster/images/etcd/Makefile of Kubernetes 1.33 and 1.34
+snapshot_program() {
+  case $(image_in "$manifests/etcd.yaml") in
+    */etcd:3.5.*) echo etcdctl ;;
+    */etcd:3.6.4-0*) echo etcdctl-3.5.21 ;;
+    *) echo etcdutl ;;
+  esac
 }
 
 make_snapshot_folder() { (umask 077 && mkdir -p "$snapshots"); }
