@@ -20,6 +20,7 @@ import { externalCaWarnings } from "./validation/externalCa";
 import { fileWarnings } from "./validation/files";
 import { firewallWarnings } from "./validation/firewall";
 import { initWarnings } from "./validation/initHost";
+import { versionWarnings } from "./validation/kubernetesVersion";
 import { placedLoadBalancers } from "./validation/nodePaths";
 import { packageWarnings } from "./validation/packages";
 import { patchWarnings } from "./validation/patches";
@@ -120,6 +121,7 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string)
             ...etcdWarnings(config),
             ...initWarnings(config, count),
             ...endpointWarnings(config),
+            ...versionWarnings(config),
             ...packageWarnings(config),
             ...firewallWarnings(config),
             ...patchWarnings(config),

@@ -1,3 +1,5 @@
+import { isCandidate, minorOf } from "./schema/kubernetesVersions";
+
 /** Kubernetes versions before and after an upgrade, as "1.36.3". */
 export interface Upgrade {
     from: string;
@@ -9,9 +11,8 @@ export interface Upgrade {
  * Source: https://kubernetes.io/releases/version-skew-policy/
  */
 export function unsupported({ from, to }: Upgrade): string | undefined {
-    const [, oldMinor, oldPatch] = from.split(".").map(Number);
-    const [, minor, patch] = to.split(".").map(Number);
-    if (minor < oldMinor || (minor === oldMinor && patch < oldPatch)) {
+    const [oldMinor, minor] = [from, to].map(minorOf);
+    if (compare(to, from) < 0) {
         return "Kubernetes does not support downgrades";
     }
     return minor > oldMinor + 1
@@ -21,5 +22,11 @@ export function unsupported({ from, to }: Upgrade): string | undefined {
 
 /** Returns the newest version; undefined if the list is empty. */
 export function newest(versions: string[]): string | undefined {
-    return [...versions].sort((one, other) => one.localeCompare(other, "en", { numeric: true })).at(-1);
+    return [...versions].sort(compare).at(-1);
+}
+
+/** A candidate comes before its release. */
+function compare(one: string, other: string): number {
+    const key = (version: string) => (isCandidate(version) ? version : `${version}-release`);
+    return key(one).localeCompare(key(other), "en", { numeric: true });
 }

@@ -3,6 +3,7 @@ import { merge, type Tree } from "../../config/defaults/merge";
 import { unquoted, writeYaml } from "../../config/files/writeYaml";
 import type { NodeConfig } from "../../config/schema/cluster";
 import { kubeletFields, kubeProxyFields } from "../../config/schema/componentFields";
+import { isCandidate } from "../../config/schema/kubernetesVersions";
 import { nodeAddress, nodeAddresses } from "../../config/schema/nodeAddress";
 import { withBooleanWords } from "../../config/validation/booleanWords";
 import { namedPreflightErrors } from "../../config/validation/preflightErrors";
@@ -94,7 +95,8 @@ export function upgradeConfiguration(plan: ClusterPlan, host: NodeConfig, role: 
         ...patches(plan, host, role),
         ...(role === "master" ? { etcdUpgrade: false } : {}),
     };
-    const apply = { kubernetesVersion: `v${plan.kubernetesVersion}`, ...own };
+    const candidate = isCandidate(plan.kubernetesVersion) ? { allowRCUpgrades: true } : {};
+    const apply = { kubernetesVersion: `v${plan.kubernetesVersion}`, ...candidate, ...own };
     return documents([{ apiVersion: kubeadmApi, kind: "UpgradeConfiguration", apply, node: own }]);
 }
 

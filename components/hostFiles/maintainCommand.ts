@@ -5,5 +5,5 @@ export function maintain(kubernetesVersion: string, settingsDigest: string): str
 
 /** Reads the Kubernetes version from that command in a resource; undefined for any other command. */
 export function maintainedVersion(command: string | undefined): string | undefined {
-    return /\/step maintain (\d+\.\d+\.\d+)\b/.exec(command ?? "")?.[1];
+    return /\/step maintain (\d+\.\d+\.\d+(-rc\.\d+)?)\b/.exec(command ?? "")?.[1];
 }

@@ -105,17 +105,17 @@ export const hostAndPort = form({
     example: "api.example.com:6443",
 });
 
-/** Kubernetes version that this program supports: 1.x.y. A v before it, as kubectl prints it, is dropped. */
+/** Kubernetes version that this program supports: 1.x.y or 1.x.y-rc.z. A v before it, as kubectl prints it, is dropped. */
 export const kubernetesVersion = form({
-    pattern: /^v?1\.(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)$/,
+    pattern: /^v?1\.(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)(-rc\.(0|[1-9][0-9]*))?$/,
     accepts: isBuilt,
     words: (written) => {
-        const value = withoutV(written);
+        const value = withoutV(written).replace(/-rc\.(0|[1-9]\d*)$/, "");
         if (/^1\.\d+$/.test(value)) {
             return "has no patch version; the form is 1.x.y";
         }
         if (/^1\.\d+\.\d+[-+]/.test(value)) {
-            return "is not a release; the form is 1.x.y, with nothing after it";
+            return "is not a release; the form is 1.x.y, or 1.x.y-rc.z for a release candidate";
         }
         if (!/^1\.\d+\.\d+$/.test(value)) {
             return "is not a Kubernetes version of the form 1.x.y";

@@ -5,12 +5,20 @@
 export const oldestMinor = 31;
 export const newestMinor = 37;
 
+/** Minor versions that a test has run on a cluster. docs/tested.md names their releases. */
+export const testedMinors: number[] = [35, 36, 37];
+
 /** Version in examples. */
 export const exampleVersion = "1.37.2";
 
 /** Returns x of "1.x.y". */
 export function minorOf(version: string): number {
     return Number(version.split(".")[1]);
+}
+
+/** Whether it is a release candidate, such as "1.38.0-rc.0". */
+export function isCandidate(version: string): boolean {
+    return version.includes("-rc.");
 }
 
 export function isBuilt(version: string): boolean {

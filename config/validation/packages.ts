@@ -56,7 +56,7 @@ function otherMinor(setting: string, url: string | undefined, folder: string, ku
 
 /** Warns about a bundle whose folder has the name of a different version. */
 export function packageWarnings({ packages, kubernetesVersion }: CompleteClusterConfig): string[] {
-    const named = packages.source === "bundle" && /\/v?(1\.\d+\.\d+)\/?$/.exec(packages.url)?.[1];
+    const named = packages.source === "bundle" && /\/v?(1\.\d+\.\d+(-rc\.\d+)?)\/?$/.exec(packages.url)?.[1];
     return named && named !== kubernetesVersion
         ? [
               `cluster.packages.url: ${packages.url} seems to contain Kubernetes ${named}, but cluster.kubernetesVersion is ${kubernetesVersion}`,

@@ -17,6 +17,7 @@ import { fileMistakes } from "./files";
 import { hostMistakes } from "./hosts";
 import { initMistakes } from "./initHost";
 import { sayIssue } from "./issueMessages";
+import { versionMistakes } from "./kubernetesVersion";
 import { loadBalancerMistakes } from "./loadBalancers";
 import { networkMistakes } from "./networks";
 import { outputMistakes } from "./outputs";
@@ -93,6 +94,7 @@ function comparisons(config: CompleteClusterConfig, count: number | undefined): 
         ...endpointMistakes(config),
         ...loadBalancerMistakes(config),
         ...initMistakes(config),
+        ...versionMistakes(config),
         ...packageMistakes(config),
         ...ownedMistakes(config),
         ...removedSettings(config),

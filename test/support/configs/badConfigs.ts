@@ -167,10 +167,10 @@ export const badConfigs: Record<string, BadConfig[]> = {
     versions: [
         withSetting("with a v, without the last part", { kubernetesVersion: "v1.37" }),
         withSetting("without the last part", { kubernetesVersion: "1.36" }),
-        withSetting("a release candidate", { kubernetesVersion: "1.36.0-rc.1" }),
+        withSetting("a beta version", { kubernetesVersion: "1.36.0-beta.1" }),
         withSetting("a channel", { kubernetesVersion: "stable" }),
         withSetting("too old", { kubernetesVersion: "1.30.14" }),
-        withSetting("too new", { kubernetesVersion: "1.38.0" }),
+        withSetting("too new", { kubernetesVersion: "1.39.0" }),
         withSetting("a repository of another minor", {
             packages: {
                 source: "apt",
