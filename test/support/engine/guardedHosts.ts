@@ -15,7 +15,7 @@ const effects = {
 
 /** Hosts on which the real hosts/step decides whether a step runs. The step then only writes its name to the file `ran`. */
 export function guardedHosts(folder: string, addresses: string[]): HostFolder[] {
-    const scripts = allScripts().filter((path) => /^(step|lib\/core|lib\/node\/(ca-bundle|retained-data))/.test(path));
+    const scripts = allScripts();
     return addresses.map((address) => {
         const host = new HostFolder(join(folder, address), scripts);
         for (const step of scripts.flatMap((path) => /^steps\/(.*)\.sh$/.exec(path)?.[1] ?? [])) {
