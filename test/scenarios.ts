@@ -16,6 +16,7 @@ export const scenarios: Record<string, string> = {
     mistakes: "`--replace`, a run of an earlier version, and the way back from `pulumi destroy`",
     faults: "Four [faults](faults.md) while the cluster grows and shrinks",
     upgrade: "Upgrade three masters and two workers to the next minor version, with `upgrade.before` and `after`",
+    newestVersion: "Create a cluster with the release candidate of Kubernetes 1.38, and upgrade one from 1.37 to it",
     aptUpgrade: "Upgrade Kubernetes and containerd from apt repositories",
     rhel: "Create, upgrade and destroy with dnf, firewalld and ufw, on hosts that [look like Rocky Linux](rhel.md#what-is-tested)",
     upgradeExternalEtcd: "Upgrade Kubernetes while nodes join, then an external etcd",

@@ -1,12 +1,12 @@
 /**
  * Minor versions of Kubernetes that this program supports. 31 is the first whose kubeadm supports the configuration API
- * v1beta4, which this program writes. 37 is the newest that was tested; a later kubeadm may need a different API.
+ * v1beta4, which this program writes. 38 is the newest that was tested; a later kubeadm may need a different API.
  */
 export const oldestMinor = 31;
-export const newestMinor = 37;
+export const newestMinor = 38;
 
 /** Minor versions that a test has run on a cluster. docs/tested.md names their releases. */
-export const testedMinors: number[] = [35, 36, 37];
+export const testedMinors: number[] = [35, 36, 37, 38];
 
 /** Version in examples. */
 export const exampleVersion = "1.37.2";

@@ -1,7 +1,7 @@
 import { strict as assert } from "node:assert";
 import type { ClusterConfig } from "../../../config/schema/cluster";
 import { earlierVersions, newestVersion } from "../../../toolchain/kubernetes/releases";
-import { etcdsOf } from "../../../toolchain/kubernetes/versions";
+import { type BundleVersion, etcdsOf } from "../../../toolchain/kubernetes/versions";
 import { LabCluster } from "./labCluster";
 
 export const [earlierVersion] = earlierVersions;
@@ -58,14 +58,14 @@ export class UpgradeCluster extends LabCluster {
         assert.match(output, /Ran 35 of \d+ Specs/);
     }
 
-    async isUpgraded(): Promise<void> {
+    async isUpgraded({ kubernetes, etcdImageTag, coredns }: BundleVersion = newestVersion): Promise<void> {
         await this.consistsOf(this.masters, this.workers);
-        assert.deepEqual(this.kubeletVersions(), [`v${to}`]);
+        assert.deepEqual(this.kubeletVersions(), [`v${kubernetes}`]);
         for (const part of ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy"]) {
-            assert.deepEqual(this.imagesOf(part), [`registry.k8s.io/${part}:v${to}`]);
+            assert.deepEqual(this.imagesOf(part), [`registry.k8s.io/${part}:v${kubernetes}`]);
         }
-        assert.deepEqual(this.imagesOf("etcd"), [`registry.k8s.io/etcd:${newestVersion.etcdImageTag}`]);
-        assert.deepEqual(this.imagesOf("coredns"), [`registry.k8s.io/coredns/coredns:v${newestVersion.coredns}`]);
+        assert.deepEqual(this.imagesOf("etcd"), [`registry.k8s.io/etcd:${etcdImageTag}`]);
+        assert.deepEqual(this.imagesOf("coredns"), [`registry.k8s.io/coredns/coredns:v${coredns}`]);
         const cordoned = "--output=jsonpath={.items[?(@.spec.unschedulable)].metadata.name}";
         assert.equal(this.kubectl("get", "nodes", cordoned), "");
     }
