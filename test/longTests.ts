@@ -77,6 +77,7 @@ export const subjects: Record<string, string[]> = {
     loadBalancersOnMasters: ["hosts/lib/load-balancer", "components/loadBalancer"],
     mistakes: ["hosts/step", "hosts/lib/core", "hosts/lib/node/retained-data.sh", "components/ssh"],
     newestVersion: [...upgradeCode, "hosts/steps/found.sh", "hosts/steps/join.sh"],
+    oldVersions: [...upgradeCode, "hosts/lib/adoption", "hosts/lib/etcd"],
     otherClusters: ["hosts/lib/core/cluster-id.sh", "hosts/lib/node/identity.sh", "hosts/lib/node/state.sh"],
     ownLoadBalancer: ["examples/load-balancer", "hosts/lib/control-plane/traffic.sh"],
     ownProgram: ["cli/stack", "cli/recover", "cli/snapshot"],

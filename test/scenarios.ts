@@ -17,6 +17,8 @@ export const scenarios: Record<string, string> = {
     faults: "Four [faults](faults.md) while the cluster grows and shrinks",
     upgrade: "Upgrade three masters and two workers to the next minor version, with `upgrade.before` and `after`",
     newestVersion: "Create a cluster with the release candidate of Kubernetes 1.38, and upgrade one from 1.37 to it",
+    oldVersions:
+        "Adopt a cluster of Kubernetes 1.33, grow it to three masters, and upgrade it to 1.34 (etcd 3.5 to 3.6) and 1.35",
     aptUpgrade: "Upgrade Kubernetes and containerd from apt repositories",
     rhel: "Create, upgrade and destroy with dnf, firewalld and ufw, on hosts that [look like Rocky Linux](rhel.md#what-is-tested)",
     upgradeExternalEtcd: "Upgrade Kubernetes while nodes join, then an external etcd",

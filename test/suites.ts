@@ -8,7 +8,7 @@ import { pieceFolder } from "../toolchain/locate";
 import { projectFolder } from "../toolchain/projectState";
 import { longTest, longTests } from "./longTests";
 import { check, goModule, mocha, type Stage } from "./stages";
-import { newestRelease } from "./support/lab/otherReleases";
+import { newestRelease, oldReleases } from "./support/lab/otherReleases";
 
 /** A stage, and what must be installed or built before it runs. */
 interface Part extends Stage {
@@ -70,6 +70,7 @@ const earlierSoftware: Record<string, string[]> = {
     externalCa: [previousBundle],
     loadBalancersOnMasters: [previousBundle],
     mistakes: ["bundle@1.36.3"],
+    oldVersions: oldReleases.map(({ kubernetes }) => `bundle@${kubernetes}`),
     rhel: [previousBundle, "lab-rootfs-dnf"],
     newestVersion: [`bundle@${newestRelease.kubernetes}`],
     upgrade: [previousBundle],

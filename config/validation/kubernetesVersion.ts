@@ -15,7 +15,7 @@ export function versionMistakes({ kubernetesVersion, packages }: CompleteCluster
         : [];
 }
 
-/** Warns about a release candidate, and about a minor version that no test has run. */
+/** Warns about a release candidate, and about a minor version that is not tested. */
 export function versionWarnings({ kubernetesVersion }: CompleteClusterConfig): string[] {
     const minor = minorOf(kubernetesVersion);
     const tested = testedMinors.map((one) => `1.${one}`).join(", ");
@@ -25,6 +25,8 @@ export function versionWarnings({ kubernetesVersion }: CompleteClusterConfig): s
             : []),
         ...(testedMinors.includes(minor)
             ? []
-            : [`no test of kubeadm-ha has run Kubernetes 1.${minor}; tested are ${tested} (docs/tested.md)`]),
+            : [
+                  `no test of kubeadm-ha has passed with a release of Kubernetes 1.${minor}; tested are ${tested} (docs/tested.md)`,
+              ]),
     ].map((words) => `cluster.kubernetesVersion: ${words}`);
 }

@@ -1,6 +1,12 @@
 import { strict as assert } from "node:assert";
 import { planCluster } from "../../../config/clusterPlan";
-import { minorOf, newestMinor, oldestMinor, testedMinors } from "../../../config/schema/kubernetesVersions";
+import {
+    isCandidate,
+    minorOf,
+    newestMinor,
+    oldestMinor,
+    testedMinors,
+} from "../../../config/schema/kubernetesVersions";
 import { releases } from "../../../toolchain/kubernetes/releases";
 import { smallCluster } from "../../support/configs/examples";
 import { pages } from "../../support/docs";
@@ -12,7 +18,9 @@ describe("tested versions of Kubernetes", () => {
     it("are the only ones without a warning", () => {
         const warned = accepted.filter((minor) =>
             planCluster(smallCluster({ kubernetesVersion: `1.${minor}.1` })).warnings.some((warning) =>
-                warning.startsWith(`cluster.kubernetesVersion: no test of kubeadm-ha has run Kubernetes 1.${minor};`),
+                warning.startsWith(
+                    `cluster.kubernetesVersion: no test of kubeadm-ha has passed with a release of Kubernetes 1.${minor};`,
+                ),
             ),
         );
         assert.deepEqual(warned, untested);
@@ -22,7 +30,7 @@ describe("tested versions of Kubernetes", () => {
         const { text = "" } = pages().find(({ path }) => path === "docs/tested.md") ?? {};
         const [, ran = "", others = ""] = /^\| Kubernetes \|(.*)\|(.*)\|$/m.exec(text) ?? [];
         const named: string[] = ran.match(/1\.\d+\.\d+(-rc\.\d+)?/g) ?? [];
-        assert.deepEqual(named.map(minorOf), testedMinors);
+        assert.deepEqual(named.filter((version) => !isCandidate(version)).map(minorOf), testedMinors);
         assert.deepEqual(
             named.filter((version) => !releases.some(({ kubernetes }) => kubernetes === version)),
             [],
