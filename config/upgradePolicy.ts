@@ -26,7 +26,7 @@ export function newest(versions: string[]): string | undefined {
 }
 
 /** A candidate comes before its release. */
-function compare(one: string, other: string): number {
+export function compare(one: string, other: string): number {
     const key = (version: string) => (isCandidate(version) ? version : `${version}-release`);
     return key(one).localeCompare(key(other), "en", { numeric: true });
 }

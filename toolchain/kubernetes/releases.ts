@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { compare } from "../../config/upgradePolicy";
 import type { BundleVersion, EtcdVersion } from "./versions";
 
 /** The file of a release in releases/. With `go` or `condaForge`, its bundle is derived from the default one. */
@@ -18,7 +19,7 @@ const folder = join(__dirname, "releases");
 export const releases: Release[] = readdirSync(folder)
     .filter((name) => name.endsWith(".json"))
     .map((name): Release => JSON.parse(readFileSync(join(folder, name), "utf8")))
-    .sort((one, other) => other.kubernetes.localeCompare(one.kubernetes, undefined, { numeric: true }));
+    .sort((one, other) => compare(other.kubernetes, one.kubernetes));
 
 /** Releases whose bundles take the node software from the default bundle. */
 export const derivedVersions: Release[] = releases.filter(({ go, condaForge }) => go ?? condaForge);
