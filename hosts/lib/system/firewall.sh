@@ -38,7 +38,7 @@ opens_firewall_later() {
 
 # follow_firewall OWNER [FORMER-PODS]
 follow_firewall() {
-  local openings port
+  local openings served
   if [ "${FIREWALL:-}" != open ]; then
     close_firewall "$1" hand-over
     return
@@ -48,8 +48,8 @@ follow_firewall() {
   if [ "$1" = load-balancer ] && [ -e /etc/kubeadm-ha/keepalived.conf ] && [[ $FIREWALL_OPENINGS != *vrrp* ]]; then openings+=(vrrp); fi
   # nginx gets a new port late in the run, or never if a step refuses the change.
   if [ "$1" = load-balancer ] && [ -e /etc/kubeadm-ha/nginx.conf ]; then
-    port=$(sed -n 's/^ *listen \([0-9]*\) .*/\1/p' /etc/kubeadm-ha/nginx.conf)
-    if [[ -n $port && " $FIREWALL_OPENINGS " != *" $port/tcp "* ]]; then openings+=("$port/tcp"); fi
+    served=$(sed -n 's/^ *listen \([0-9]*\) .*/\1/p' /etc/kubeadm-ha/nginx.conf)
+    if [[ -n $served && " $FIREWALL_OPENINGS " != *" $served/tcp "* ]]; then openings+=("$served/tcp"); fi
   fi
   mkdir -p "$(dirname "$firewall_marker")"
   touch "$firewall_marker-$1" && sync --data "$firewall_marker-$1"
