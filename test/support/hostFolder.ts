@@ -39,12 +39,16 @@ export class HostFolder {
         { env = {}, input = "" }: { env?: Record<string, string>; input?: string } = {},
     ): ShellRun {
         const sources = libraries.map((library) => `. "$STEP_LIB/${library}.sh"\n`).join("");
-        const { status, stdout, stderr } = spawnSync("bash", ["-c", `set -euo pipefail\n${sources}${script}`], {
-            cwd: this.path,
-            env: { ...process.env, ...this.environment, ...env },
-            input,
-            encoding: "utf8",
-        });
+        const { status, stdout, stderr } = spawnSync(
+            "bash",
+            ["--norc", "-c", `set -euo pipefail\n${sources}${script}`],
+            {
+                cwd: this.path,
+                env: { ...process.env, ...this.environment, ...env },
+                input,
+                encoding: "utf8",
+            },
+        );
         return { status, stdout, stderr };
     }
 
