@@ -50,7 +50,7 @@ export function checkNetworkChange(
     const confirmed = changes.find(({ addon }) => addon === removeCni);
     if (confirmed) {
         return [
-            `cluster.network.cni ${confirmed.words}. Pods have no network until you restart their nodes (${guide})`,
+            `cluster.network.cni ${confirmed.words}. Pods have no network until an add-on runs, and you have restarted their nodes (${guide})`,
         ];
     }
     for (const { addon, words, instead } of changes) {

@@ -117,7 +117,10 @@ describe("the network add-on", () => {
                 () => change(present, { ...wanted(), removeCni: removeCni === "cilium" ? "calico" : "cilium" }),
                 refusal,
             );
-            assert.match(change(present, { ...wanted(), removeCni }).join(), /until you restart their nodes/);
+            assert.match(
+                change(present, { ...wanted(), removeCni }).join(),
+                /until an add-on runs, and you have restarted their nodes/,
+            );
         });
     }
 
