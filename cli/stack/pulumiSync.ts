@@ -2,7 +2,7 @@ import { type SpawnSyncReturns, spawnSync } from "node:child_process";
 
 /**
  * Runs the Pulumi CLI and returns its output. `folder`: folder of the Pulumi program; default: the current one.
- * @throws Error if there is no CLI
+ * @throws Error if there is no CLI, or it cannot be started
  */
 export function pulumiSync(
     args: string[],
@@ -13,6 +13,11 @@ export function pulumiSync(
     if ((result.error as NodeJS.ErrnoException | undefined)?.code === "ENOENT") {
         throw new Error(
             "There is no Pulumi CLI on the PATH. Install it (pulumi.com/docs/install), then run this again.",
+        );
+    }
+    if (result.error && !result.pid) {
+        throw new Error(
+            `The Pulumi CLI could not be started (${result.error.message}). Check that 'pulumi version' works.`,
         );
     }
     return result;

@@ -1,14 +1,17 @@
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { version } from "../../package.json";
 import { projectFolder } from "../../toolchain/projectState";
 
 describe("kubeadm-ha", () => {
-    const run = (line: string) =>
+    const run = (line: string, PATH = "") =>
         spawnSync(process.execPath, ["--require=tsx/cjs", "cli/main.ts", ...line.split(" ").filter(Boolean)], {
             cwd: projectFolder,
             encoding: "utf8",
-            env: { PATH: "" },
+            env: { PATH },
         });
 
     it("prints its version", () => {
@@ -27,6 +30,14 @@ describe("kubeadm-ha", () => {
             assert.match(help.stdout, new RegExp(`^Usage: npm run ${name} `));
             assert.equal(help.stdout.includes("--json "), !["init", "recover"].includes(name), name);
         }
+    });
+
+    it("explains a Pulumi CLI that is not executable", () => {
+        const folder = mkdtempSync(join(tmpdir(), "path-"));
+        writeFileSync(join(folder, "pulumi"), "", { mode: 0o644 });
+        const { stderr } = run("status", folder);
+        rmSync(folder, { recursive: true });
+        assert.match(stderr, /The Pulumi CLI could not be started \(.*EACCES\)/);
     });
 
     for (const [line, status, words] of [
