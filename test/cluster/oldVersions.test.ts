@@ -30,9 +30,11 @@ describe("an old cluster that kubeadm created @long", function () {
         assert.equal(status, 0, output);
     });
 
-    it(`is upgraded to ${withEtcd36.kubernetes} without failed requests`, async () => {
+    it(`is upgraded to ${withEtcd36.kubernetes} without failed writes`, async () => {
         declare(withEtcd36.kubernetes);
-        await cluster.underWrites(() => cluster.stack.upOrThrow());
+        // Only reads get this error. The API server of 1.33 does not repeat them, because its tracing replaces the retry
+        // interceptor of etcd's client. Source: k8s.io/apiserver v0.33.4, newETCD3Client
+        await cluster.underWrites(() => cluster.stack.upOrThrow(), undefined, /etcdserver: leader changed/);
         await cluster.isUpgraded(withEtcd36);
     });
 

@@ -67,8 +67,9 @@ export class LabCluster {
      * Changes the cluster while clients write, read and watch continuously. No request may fail, no acknowledged write
      * may be lost, no read may return an older value, and no watch may miss an event.
      * @param staying a master whose API server runs throughout: half of the clients use it directly
+     * @param excused failures that docs/tested.md lists as a known limit
      */
-    async underWrites(change: (writer: Writer) => unknown, staying?: string): Promise<WriterReport> {
+    async underWrites(change: (writer: Writer) => unknown, staying?: string, excused?: RegExp): Promise<WriterReport> {
         const direct = staying && `https://${this.lab.host(staying).address}:6443`;
         const writer = await Writer.start(this.kubeconfigFile(), direct);
         let report: WriterReport;
@@ -77,7 +78,10 @@ export class LabCluster {
         } finally {
             report = await writer.stop();
         }
-        assert.deepEqual(report.failures, []);
+        assert.deepEqual(
+            report.failures.filter((failure) => !excused?.test(failure)),
+            [],
+        );
         assert.deepEqual(report.violations, []);
         console.log(`      (${report.writes} writes, the slowest request took ${report.slowest} ms)`);
         return report;
