@@ -26,14 +26,14 @@ describe("etcd leadership transfer @long", function () {
     });
     after(() => cluster?.remove());
 
-    it("loses no writes on masters other than the old and the new leader", async () => {
-        const byEtcd = lostIn(await underMoves("hold_back() { :; }"));
+    it("loses no write that a member forwards to the leader", async () => {
+        const byEtcd = lostIn(await underMoves("hold_back_writes() { :; }"));
         const byUs = lostIn(await underMoves(""));
         console.log(`      (writes lost in ${moves} hand-overs, by etcd alone and here:`);
         console.log(
             `      at the successor ${byEtcd.successor} : ${byUs.successor}, at others ${byEtcd.other} : ${byUs.other})`,
         );
-        assert.equal(byUs.other, 0);
+        assert.deepEqual(byUs, { successor: 0, other: 0 });
     });
 
     /**

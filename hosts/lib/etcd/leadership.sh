@@ -1,8 +1,8 @@
 # shellcheck shell=bash
 # Hands over the leadership of etcd. If a leader stops without this, writes wait for an election. During a transfer, the
-# old leader drops the requests that other members forward to it, and the clients get a timeout after 7 seconds. So
-# packets from the members that are neither leader nor successor are blocked for that moment. TCP sends them again, and
-# the old leader forwards the requests when it knows the new one.
+# old leader drops every write, and the client of one that another member has forwarded gets a timeout after 7 seconds.
+# So the packets with writes are blocked for that moment. TCP sends them again, and the old leader forwards the writes
+# when it knows the new one.
 # Source: go.etcd.io/raft, leadTransferee in stepLeader; https://github.com/etcd-io/etcd/issues/8975
 
 [[ -v lib_leadership ]] && return
@@ -10,7 +10,10 @@ readonly lib_leadership=1
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/etcd/etcd.sh"
 
-move_leadership_away() {
+# A transfer fails if the successor's last acknowledgement waits behind a blocked write.
+move_leadership_away() { try_to_move_leadership || try_to_move_leadership || try_to_move_leadership; }
+
+try_to_move_leadership() {
   local status own leader other moved=0
   status=$(etcdctl endpoint status --write-out fields)
   own=$(sed -n 's/^"MemberID" : //p' <<<"$status")
@@ -22,36 +25,46 @@ move_leadership_away() {
   other=$(voters 'healthy|alarm' "$own" | sed -n '1s/ .*//p')
   [ -n "$other" ] || return 0
   say "hands over etcd's leadership to member $other"
-  hold_back "$(grep -v -e "^$own " -e "^$other " <<<"$probed_members")"
-  run transfer_leadership "$other" || run etcdctl move-leader "$other" || moved=1
-  hear_all
+  hold_back_writes
+  transfer_leadership "$other" || moved=1
+  let_writes_pass
   return "$moved"
 }
 
-# Faster than etcdctl in its container, because the other members wait.
+# curl is faster than etcdctl in its container, but needs etcd's gRPC gateway. After curl's timeout (status 28), the block
+# has ended, and a second request would meet all the writes that have waited.
 transfer_leadership() {
   local pki=/etc/kubernetes/pki/etcd
-  curl --silent --show-error --fail --max-time 3 --cacert $pki/ca.crt --cert $pki/healthcheck-client.crt --key $pki/healthcheck-client.key \
-    --data "{\"targetID\":\"$(printf %u "0x$1")\"}" https://127.0.0.1:2379/v3/maintenance/transfer-leadership
+  run curl --silent --show-error --fail --max-time 2.5 --cacert $pki/ca.crt --cert $pki/healthcheck-client.crt --key $pki/healthcheck-client.key \
+    --data "{\"targetID\":\"$(printf %u "0x$1")\"}" https://127.0.0.1:2379/v3/maintenance/transfer-leadership \
+    || { [ $? != 28 ] && run etcdctl move-leader "$1"; }
 }
 
-# hold_back MEMBERS: blocks what these members send on the connections that this member has opened to them. If this step
-# is interrupted, the kernel ends the block after two seconds. If blocking is not possible (no nft, IPv6), a write may
-# be lost.
-hold_back() {
-  local held
+# Blocks packets above 200 bytes from the other members and from clients on other hosts. A write of an API server is
+# larger. Raft's acknowledgements, votes and heartbeats are smaller, and the transfer needs them. If this step is
+# interrupted, the kernel ends the block. A leader that hears no quorum has stepped down by then: it takes two election
+# timeouts. Without nft, a write may be lost.
+hold_back_writes() {
   command -v nft >/dev/null || return 0
-  held=$(awk 'NF { split($4, peer, "[/:]+"); print peer[2] " timeout 2s" }' <<<"$1" | paste -sd,)
-  [ -n "$held" ] || return 0
   run nft --file - <<RULES || return 0
 add table inet kubeadm_ha_etcd
 delete table inet kubeadm_ha_etcd
 table inet kubeadm_ha_etcd {
-  set held { type ipv4_addr; flags timeout; elements = { $held } }
-  chain input { type filter hook input priority filter - 10; policy accept; tcp sport 2380 ip saddr @held drop; }
+  set peers { type inet_service; flags timeout; elements = { 2380 timeout 2500ms } }
+  set clients { type inet_service; flags timeout; elements = { 2379 timeout 2500ms } }
+  chain input {
+    type filter hook input priority filter - 10; policy accept
+    iif != lo meta length > 200 tcp sport @peers drop
+    iif != lo meta length > 200 tcp dport @clients drop
+  }
 }
 RULES
-  sleep 0.05 # packets on their way have arrived
+  sleep 0.05 # the writes that have arrived are in the log
 }
 
-hear_all() { ! nft list table inet kubeadm_ha_etcd >/dev/null 2>&1 || run nft delete table inet kubeadm_ha_etcd; }
+# TCP doubles its pause with each try. This member must run until the blocked writes have come again, to forward them.
+let_writes_pass() {
+  nft list table inet kubeadm_ha_etcd >/dev/null 2>&1 || return 0
+  run nft delete table inet kubeadm_ha_etcd
+  sleep 2
+}
