@@ -20,7 +20,7 @@ export = async () => {
                 : cluster.upgradeOrder;
         pulumi.log.info(`Kubernetes ${from} to ${config.kubernetesVersion}: ${order}`, cluster);
     }
-    const { endpoint, backends, kept, kubeconfig, certificatesEnd, kubernetesVersion } = cluster;
+    const { endpoint, backends, kept, kubeconfig, oidcKubeconfig, certificatesEnd, kubernetesVersion } = cluster;
     if (
         !config.loadBalancer &&
         !config.loadBalancers &&
@@ -45,6 +45,7 @@ export = async () => {
         // Existing stacks get no new output.
         ...kept,
         kubeconfig,
+        ...(oidcKubeconfig && { oidcKubeconfig }),
         certificatesEnd,
         kubernetesVersion,
         next,

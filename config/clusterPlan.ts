@@ -22,6 +22,7 @@ import { firewallWarnings } from "./validation/firewall";
 import { initWarnings } from "./validation/initHost";
 import { versionWarnings } from "./validation/kubernetesVersion";
 import { placedLoadBalancers } from "./validation/nodePaths";
+import { oidcWarnings } from "./validation/oidc";
 import { packageWarnings } from "./validation/packages";
 import { patchWarnings } from "./validation/patches";
 import { preflightWarnings } from "./validation/preflightErrors";
@@ -131,6 +132,7 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string)
             ...revokedWarnings(config),
             ...encryptionWarnings(config),
             ...auditWarnings(config),
+            ...oidcWarnings(config),
             ...fileWarnings(config),
             ...profileWarnings(config),
             ...unknownFields(config.kubeadm).map(({ path, words }) => `${path} ${words}`),

@@ -14,8 +14,11 @@ export async function constructCluster(
         // The engine applies options such as `transforms` only below a component of the requested type.
         const component = new pulumi.ComponentResource(type, name, {}, options);
         const cluster = await KubeadmCluster.create(name, inputs as LateClusterArgs, { parent: component });
-        const { endpoint, kubeconfig, backends, kubernetesVersion } = cluster;
-        return { urn: component.urn, state: { endpoint, kubeconfig, backends, kubernetesVersion } };
+        const { endpoint, kubeconfig, oidcKubeconfig, backends, kubernetesVersion } = cluster;
+        return {
+            urn: component.urn,
+            state: { endpoint, kubeconfig, backends, kubernetesVersion, ...(oidcKubeconfig && { oidcKubeconfig }) },
+        };
     } catch (error) {
         throw error instanceof ConfigError ? inProperties(error) : error;
     }

@@ -33,6 +33,7 @@ const any: PropertyType = { $ref: "pulumi.json#/Any" };
 const entryNames: Record<string, string> = {
     masters: "node",
     loadBalancers: "namedLoadBalancer",
+    oidc: "oidcIssuer",
     patches: "patch",
 };
 /** Names of types that several settings share, by the name that the first one would give them. */
@@ -97,7 +98,14 @@ export function packageSchema() {
                 description: "A highly available kubeadm cluster on hosts that are reached over SSH.",
                 inputProperties,
                 requiredInputs: settings.required,
-                properties: outputs,
+                properties: {
+                    ...outputs,
+                    oidcKubeconfig: {
+                        type: "string",
+                        description:
+                            "Kubeconfig for people who log in with kubelogin. It contains no secret. Only with `oidc`.",
+                    },
+                },
                 required: Object.keys(outputs),
             },
             "kubeadm-ha:index:HostState": {

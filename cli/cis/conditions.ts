@@ -69,11 +69,14 @@ export function areSet(component: string, ...names: string[]): Condition {
     };
 }
 
-/** An argument that refers to a file of this program. Somebody has to look at a file of the user's. */
-export function ownFile(name: string, file: string, otherwise: Condition): Condition {
+/**
+ * An argument that refers to a file of this program. Somebody has to look at a file of the user's.
+ * @param unrelated another file of this program, which counts as none
+ */
+export function ownFile(name: string, file: string, otherwise: Condition, unrelated?: string): Condition {
     return (host) => {
         const given = host.components["kube-apiserver"]?.[name];
-        if (given === undefined) {
+        if (given === undefined || (unrelated && given.endsWith(`/${unrelated}`))) {
             return otherwise(host);
         }
         return given.endsWith(`/${file}`) ? [] : "manual";

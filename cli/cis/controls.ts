@@ -1,3 +1,5 @@
+import { healthOnlyFile } from "../../components/hostFiles/anonymousRequests";
+import { oidcOnlyFile } from "../../components/hostFiles/authentication";
 import {
     apiServer,
     areSet,
@@ -66,7 +68,7 @@ export const controls: Control[] = [
     control(
         "1.2.1",
         "API servers answer anonymous requests only for their health",
-        ownFile("authentication-config", "kubeadm-ha-authentication.yaml", apiServer("anonymous-auth", is("false"))),
+        ownFile("authentication-config", healthOnlyFile, apiServer("anonymous-auth", is("false")), oidcOnlyFile),
     ),
     control("1.2.2", "no file with tokens", apiServer("token-auth-file", isUnset)),
     control("1.2.3", "no Service takes over an external address", admits("DenyServiceExternalIPs")),

@@ -14,8 +14,8 @@ import { addonManifests } from "../addons/loadManifest";
 import { networkManifest } from "../addons/networkManifest";
 import { ExternalEtcd } from "../etcd/externalEtcd";
 import { requireSecretAccessKey, storeSnapshots } from "../etcd/snapshotStore";
-import { limitingAnonymousRequests } from "../hostFiles/anonymousRequests";
 import { loggingRequests } from "../hostFiles/auditPolicy";
+import { authenticating } from "../hostFiles/authentication";
 import { maintainedVersion } from "../hostFiles/maintainCommand";
 import { apiServerAddress } from "../hostFiles/nginxConfiguration";
 import { refusingRevokedNodes } from "../hostFiles/revocation";
@@ -90,6 +90,8 @@ export class KubeadmCluster extends pulumi.ComponentResource {
     readonly kept: KeptSettings;
     /** The administrator's kubeconfig, a secret. */
     readonly kubeconfig: pulumi.Output<string>;
+    /** Kubeconfig for people who log in with kubelogin. It contains no secret. Only with `oidc`. */
+    readonly oidcKubeconfig?: pulumi.Output<string>;
     /** Runs `kubeadm init` on one of `masters`. */
     readonly firstMaster: FirstMaster;
     /** By the host's name. A resource that depends on a node is created after it has joined, and deleted before it leaves. */
@@ -155,6 +157,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
             : undefined;
         const pki = new Pki(`${name}-pki`, { plan, etcdClientKey, importFrom: adoption?.source }, child);
         this.kubeconfig = pki.adminKubeconfig(plan.endpoint);
+        this.oidcKubeconfig = pki.oidcKubeconfig();
         const gates = new UpgradeGates(name, plan, this.kubeconfig, child);
         const repairs = watchHosts(name, plan, access, child);
         const encryption = encryptionKeys(name, plan, child);
@@ -343,9 +346,7 @@ function collectInto(resources: pulumi.Resource[]): pulumi.ResourceTransformatio
 function planArgs(name: string, args: KubeadmClusterArgs) {
     const { masterCount, machines, etcdClientKey, s3SecretAccessKey, ...rest } = args;
     const { sshPrivateKey, sshPrivateKeyPassword, sudoPassword, sudoPasswords, ...config } = rest;
-    const plan = loggingRequests(
-        limitingAnonymousRequests(refusingRevokedNodes(planCluster(config, masterCount, name))),
-    );
+    const plan = loggingRequests(authenticating(refusingRevokedNodes(planCluster(config, masterCount, name))));
     requireEtcdClientKey(plan, etcdClientKey);
     requireSecretAccessKey(plan, s3SecretAccessKey);
     const runnerName = chooseRunner(plan);

@@ -5,8 +5,18 @@ export function administratorsGroup({ pki }: ClusterPlan): string {
     return `kubeadm-ha:administrators-${pki.administrator}`;
 }
 
-/** RBAC rules (https://kubernetes.io/docs/reference/access-authn-authz/rbac/). */
-export function accessRules(administrators: string): object[] {
+/** The groups of `oidc[].adminGroups`, as the API servers name them. */
+export function oidcAdministrators({ oidc = [] }: ClusterPlan): string[] {
+    return oidc.flatMap(({ prefix, adminGroups }) => adminGroups.map((group) => `${prefix}${group}`));
+}
+
+/**
+ * RBAC rules (https://kubernetes.io/docs/reference/access-authn-authz/rbac/).
+ * @param administrators the first subject of its binding, where hosts read it
+ * @param others further administrators. They share that binding, so applying it also removes former ones, and a restore of
+ * etcd does not bring them back.
+ */
+export function accessRules(administrators: string, others: string[] = []): object[] {
     const nodes = "kubeadm-ha:leaving-nodes";
     return [
         {
@@ -21,17 +31,17 @@ export function accessRules(administrators: string): object[] {
             ],
         },
         binding(nodes, nodes, "system:nodes"),
-        binding("kubeadm-ha:administrators", "cluster-admin", administrators),
+        binding("kubeadm-ha:administrators", "cluster-admin", administrators, ...others),
     ];
 }
 
-function binding(name: string, role: string, group: string): object {
+function binding(name: string, role: string, ...groups: string[]): object {
     const apiGroup = "rbac.authorization.k8s.io";
     return {
         apiVersion: `${apiGroup}/v1`,
         kind: "ClusterRoleBinding",
         metadata: { name },
         roleRef: { apiGroup, kind: "ClusterRole", name: role },
-        subjects: [{ apiGroup, kind: "Group", name: group }],
+        subjects: groups.map((group) => ({ apiGroup, kind: "Group", name: group })),
     };
 }

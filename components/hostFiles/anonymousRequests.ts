@@ -1,10 +1,12 @@
 import type { ClusterPlan } from "../../config/clusterPlan";
-import { writeYaml } from "../../config/files/writeYaml";
-import { minorOf } from "../../config/schema/kubernetesVersions";
-import { withApiServerFiles } from "./apiServerFiles";
+import { withAuthentication } from "./apiServerFiles";
 
 /** Paths that kubelet's probes, load balancers and the steps on hosts request without a certificate. */
 const healthPaths = ["/livez", "/readyz", "/healthz"];
+
+/** The field `anonymous` of an AuthenticationConfiguration, and the name of a file that has it. */
+export const healthOnly = { enabled: true, conditions: healthPaths.map((path) => ({ path })) };
+export const healthOnlyFile = "kubeadm-ha-authentication.yaml";
 
 /**
  * Makes the API servers answer anonymous requests only for their health, if `anonymousRequests` is "health".
@@ -12,16 +14,6 @@ const healthPaths = ["/livez", "/readyz", "/healthz"];
  */
 export function limitingAnonymousRequests(plan: ClusterPlan): ClusterPlan {
     return plan.anonymousRequests === "health"
-        ? withApiServerFiles(plan, "authentication", {
-              "kubeadm-ha-authentication.yaml": healthOnly(minorOf(plan.kubernetesVersion)),
-          })
+        ? withAuthentication(plan, healthOnlyFile, { anonymous: healthOnly })
         : plan;
-}
-
-function healthOnly(minor: number): string {
-    return writeYaml({
-        apiVersion: `apiserver.config.k8s.io/${minor < 34 ? "v1beta1" : "v1"}`,
-        kind: "AuthenticationConfiguration",
-        anonymous: { enabled: true, conditions: healthPaths.map((path) => ({ path })) },
-    });
 }

@@ -11,6 +11,19 @@ export interface KubeconfigParts {
 
 /** A kubeconfig with one user, who authenticates with a client certificate. It is JSON, which is also valid YAML. */
 export function renderKubeconfig({ endpoint, ca, user, client }: KubeconfigParts): string {
+    const credentials =
+        "file" in client
+            ? { "client-certificate": client.file, "client-key": client.file }
+            : { "client-certificate-data": base64(client.certificate), "client-key-data": base64(client.privateKey) };
+    return kubeconfigWith(endpoint, ca, [{ name: user, user: credentials }]);
+}
+
+/** A kubeconfig with a context for each user. The first is the current one. */
+export function kubeconfigWith(
+    endpoint: string,
+    ca: KubeconfigParts["ca"],
+    users: { name: string; user: object }[],
+): string {
     const kubeconfig = {
         apiVersion: "v1",
         kind: "Config",
@@ -25,24 +38,16 @@ export function renderKubeconfig({ endpoint, ca, user, client }: KubeconfigParts
                 },
             },
         ],
-        users: [
-            {
-                name: user,
-                user:
-                    "file" in client
-                        ? { "client-certificate": client.file, "client-key": client.file }
-                        : {
-                              "client-certificate-data": base64(client.certificate),
-                              "client-key-data": base64(client.privateKey),
-                          },
-            },
-        ],
-        contexts: [{ name: `${user}@kubernetes`, context: { cluster: "kubernetes", user } }],
-        "current-context": `${user}@kubernetes`,
+        users,
+        contexts: users.map(({ name }) => ({
+            name: `${name}@kubernetes`,
+            context: { cluster: "kubernetes", user: name },
+        })),
+        "current-context": `${users[0].name}@kubernetes`,
     };
     return `${JSON.stringify(kubeconfig, null, 2)}\n`;
 }
 
-function base64(text: string): string {
+export function base64(text: string): string {
     return Buffer.from(text).toString("base64");
 }

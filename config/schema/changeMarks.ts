@@ -37,6 +37,8 @@ const marked: Record<ChangeMark, string[]> = {
         "drift",
         "profile",
         "anonymousRequests",
+        ...below(["oidc[]"], "issuer", "audiences", "caFile", "usernameClaim", "groupsClaim", "prefix"),
+        ...below(["oidc[]"], "requiredClaims", "adminGroups", "scopes"),
         "audit",
         ...below(["packages"], "source", "containerdVersion", "url", "sha256"),
         "swap",

@@ -10,6 +10,7 @@ import { kubeadm, kubeadmOfHost } from "./kubeadm";
 import { newestMinor, oldestMinor } from "./kubernetesVersions";
 import { loadBalancer, loadBalancerOfSeveral, virtualIp } from "./loadBalancer";
 import { network } from "./network";
+import { oidcIssuer } from "./oidc";
 import { packages } from "./packages";
 import { snapshots } from "./snapshots";
 
@@ -287,6 +288,11 @@ export const clusterConfig = z.strictObject({
             "Anonymous requests that API servers answer: `all` that RBAC allows, or only `health` checks. Default: `all`.",
         )
         .meta({ examples: ["health"] }),
+    oidc: z
+        .array(oidcIssuer)
+        .optional()
+        .describe("Issuers of OpenID Connect whose tokens the API servers accept, so that people can log in.")
+        .meta({ examples: [[{ issuer: "https://login.example.com", audiences: ["kubernetes"] }]] }),
     audit: z
         .enum(["metadata", "none"])
         .optional()

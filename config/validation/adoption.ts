@@ -89,6 +89,7 @@ function contradictions({ masters, etcd, network, pki }: CompleteClusterConfig):
 function controlPlaneSettings({
     profile,
     anonymousRequests,
+    oidc = [],
     audit,
     encryption,
     pki,
@@ -96,6 +97,7 @@ function controlPlaneSettings({
     const given = {
         profile: profile !== undefined,
         anonymousRequests: anonymousRequests === "health",
+        oidc: oidc.length > 0,
         audit: audit === "metadata",
         encryption: Boolean(encryption),
         "pki.revoked": pki.revoked.length > 0,

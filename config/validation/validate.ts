@@ -20,6 +20,7 @@ import { sayIssue } from "./issueMessages";
 import { versionMistakes } from "./kubernetesVersion";
 import { loadBalancerMistakes } from "./loadBalancers";
 import { networkMistakes } from "./networks";
+import { oidcMistakes } from "./oidc";
 import { outputMistakes } from "./outputs";
 import { packageMistakes } from "./packages";
 import { patchMistakes } from "./patches";
@@ -106,6 +107,7 @@ function comparisons(config: CompleteClusterConfig, count: number | undefined): 
         ...adoptionMistakes(config),
         ...revokedMistakes(config),
         ...anonymousMistakes(config),
+        ...oidcMistakes(config),
         ...servingMistakes(config),
         ...externalCaMistakes(config),
         ...encryptionMistakes(config),

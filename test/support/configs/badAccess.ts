@@ -1,4 +1,5 @@
 import { type BadConfig, withAdopted, withSetting } from "./badConfig";
+import { badOidc } from "./badOidc";
 
 /** Settings that conflict with those for access to the API servers. */
 export const badAccess: Record<string, BadConfig[]> = {
@@ -14,6 +15,7 @@ export const badAccess: Record<string, BadConfig[]> = {
         }),
         withSetting("another word", { anonymousRequests: "none" }),
     ],
+    oidc: badOidc,
     revoked: [
         withSetting("a master that runs", { pki: { revoked: ["m1"] } }),
         withAdopted("a worker of a cluster that was adopted", { pki: { revoked: ["w1"] } }),

@@ -82,6 +82,14 @@ export function settingChanges(folder: string): Map<string, SettingChange> {
             }),
         ),
         ...changes({ "network.cni": "calico", "network.cniSource": calico }, { "network.cniEnv": { MTU: 1400 } }),
+        ...changes(
+            { oidc: [{ issuer: "https://login.example.com", audiences: ["kubernetes"] }] },
+            {
+                ...below("oidc[]", { issuer: "https://example.org", audiences: ["other"], caFile: ca, prefix: "a:" }),
+                ...below("oidc[]", { usernameClaim: "email", groupsClaim: "roles", requiredClaims: { hd: "a" } }),
+                ...below("oidc[]", { adminGroups: ["platform"], scopes: ["email"] }),
+            },
+        ),
         ...changes({ addons: [chart] }, below("addons[]", { ...ofChart, namespace: "web", values: { replicas: 2 } })),
         ...changes({ addons: [{ name: "web", manifest }] }, { "addons[].manifest": otherManifest }),
         ...changes({}, { ...below("ssh", login), "network.cni": { manifest } }),

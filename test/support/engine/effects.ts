@@ -1,9 +1,10 @@
 import { isDeepStrictEqual } from "node:util";
 import { filesIn } from "../../../components/hostFiles/delivery";
 import { hostStepType } from "../../../components/pulumi/pluginTypes";
+import { resolved } from "../../../components/pulumi/resolved";
 import type { ClusterConfig } from "../../../config/schema/cluster";
 import { revealed } from "../../../package/secrets";
-import { type Registered, register } from "./register";
+import { type Registered, register, registeredClusters } from "./register";
 
 /** What a configuration makes the engine and the hosts do, by the name of the resource. */
 export interface Effects {
@@ -11,7 +12,7 @@ export interface Effects {
     inputs: Record<string, unknown>;
     /** Command and stdin of the steps that run again if these change. */
     updates: Record<string, unknown>;
-    /** What affects an existing cluster, and the warnings of the run. */
+    /** What affects an existing cluster, the warnings of the run, and the kubeconfig for its users. */
     applied: Record<string, unknown>;
     /** What `prepare` only puts on a node. It has no effect until `maintain` runs there. */
     staged: Record<string, unknown>;
@@ -35,7 +36,9 @@ const stagedVariable = /^(ENDPOINT|KUBERNETES_VERSION|CONTAINERD_VERSION|BUNDLE_
 /** Registers a cluster with the name "c" on Pulumi's mocks. */
 export async function effectsOf(config: ClusterConfig): Promise<Effects> {
     const { resources, warnings } = await registerQuietly(config);
-    const effects: Effects = { inputs: {}, updates: {}, applied: { warnings }, staged: {} };
+    const { oidcKubeconfig } = registeredClusters()[0];
+    const output = oidcKubeconfig && (await resolved(oidcKubeconfig));
+    const effects: Effects = { inputs: {}, updates: {}, applied: { warnings, output }, staged: {} };
     for (const { type, name, inputs: marked, dependencies, protect } of resources) {
         const inputs = revealed(marked) as Registered["inputs"];
         effects.inputs[`${type} ${name}`] = inputs;

@@ -32,6 +32,12 @@ const parsedCertificate = /-(ca|etcd-(peer|server|healthcheck-client))$/;
 const { waitForRPCs } = settings as unknown as { waitForRPCs(): Promise<void> };
 
 let latest: Registered[] = [];
+let components: KubeadmCluster[] = [];
+
+/** Clusters from the last call of `register` that has succeeded. */
+export function registeredClusters(): KubeadmCluster[] {
+    return components;
+}
 
 /** Resources from the last call of `register`, even if it failed. */
 export function registered(): Registered[] {
@@ -72,9 +78,8 @@ async function registerAll(clusters: [string, KubeadmClusterArgs][]): Promise<Re
         },
     });
     const options = rememberOptions();
-    const kubeconfigs = clusters.map(
-        ([name, args]) => new KubeadmCluster(name, { sshPrivateKey: privateKey, ...args }).kubeconfig,
-    );
+    components = clusters.map(([name, args]) => new KubeadmCluster(name, { sshPrivateKey: privateKey, ...args }));
+    const kubeconfigs = components.map(({ kubeconfig }) => kubeconfig);
     await Promise.all(kubeconfigs.map((output) => new Promise((resolve) => output.apply(resolve))));
     // Registrations that depend on outputs of others arrive in later turns of the event loop.
     for (let count = -1; count !== latest.length; ) {

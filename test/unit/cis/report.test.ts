@@ -54,6 +54,9 @@ describe("checks of the CIS benchmark", () => {
         assert.equal(resultOf("4.2.1", ...anonymous)?.result, "pass");
         assert.equal(resultOf("4.2.1", ...anonymous, "argument\tkubelet\tanonymous-auth\ttrue")?.result, "fail");
         assert.equal(resultOf("1.2.1", "argument\tkube-apiserver\tauthentication-config\t/own.yaml")?.result, "manual");
+        const withFile = (name: string) => `argument\tkube-apiserver\tauthentication-config\t/files/${name}`;
+        assert.equal(resultOf("1.2.1", withFile("kubeadm-ha-authentication.yaml"))?.result, "pass");
+        assert.equal(resultOf("1.2.1", withFile("kubeadm-ha-oidc.yaml"))?.result, "fail");
         assert.equal(resultOf("5.1.1")?.result, "manual");
     });
 });
