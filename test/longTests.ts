@@ -55,6 +55,11 @@ export const subjects: Record<string, string[]> = {
     certificates: ["hosts/lib/certificates/renewal.sh", "components/pki"],
     cilium: [...networkAddonCode, "components/addons/cilium.ts", "components/addons/chart.ts"],
     cisProfile: ["cli/cis", "hosts/cis", "config/defaults/cisProfile.ts"],
+    oidc: [
+        "components/hostFiles/authentication.ts",
+        "components/hostFiles/oidcKubeconfig.ts",
+        "components/hostFiles/accessRules.ts",
+    ],
     cluster: ["hosts/steps", "hosts/lib/load-balancer", "components/cluster", "components/nodes"],
     drift: ["hosts/lib/core/record.sh", "hosts/status", "cli/status", "components/hostReport"],
     dualStack: ["hosts/lib/node/dual-stack.sh", "components/addons/flannel.ts", "cli/verify", "hosts/verify"],

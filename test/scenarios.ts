@@ -49,6 +49,7 @@ export const scenarios: Record<string, string> = {
     encryption: "Encrypt Secrets, replace the key, and stop the encryption",
     secrets: "No secret is in a process, a log or the plain state. A stolen worker is revoked",
     cisProfile: "Switch `profile: cis` on and off",
+    oidc: "Log in at a real issuer, with `profile: cis` and through a proxy. Stop the issuer, and remove `oidc`",
     adopt: "Adopt one master and a worker, grow to five masters, and remove the adopted one",
     adoptOthers: "Adopt three masters, or an earlier Kubernetes version. Interrupt an adoption, and undo it",
     adoptContainerd: "Adopt a cluster with containerd 1.7",

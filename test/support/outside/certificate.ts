@@ -1,5 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
+import { isIP } from "node:net";
 import { join } from "node:path";
 
 /** Creates a CA ("ca.pem") and a certificate from it for all these hosts ("server.pem", "server.key"). */
@@ -8,7 +9,7 @@ export function makeCertificate(folder: string, hosts: string[]): void {
     const sections = [
         "[req]\ndistinguished_name = name\n[name]\n",
         "[authority]\nbasicConstraints = critical, CA:true\n",
-        `[server]\nsubjectAltName = ${hosts.map((host) => `DNS:${host}`).join(", ")}\n`,
+        `[server]\nsubjectAltName = ${hosts.map((host) => `${isIP(host) ? "IP" : "DNS"}:${host}`).join(", ")}\n`,
     ];
     writeFileSync(join(folder, "openssl.cnf"), sections.join(""));
     const make = (name: string, section: string, ...options: string[]) =>
