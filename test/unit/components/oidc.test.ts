@@ -13,6 +13,7 @@ import { resolved } from "../../../components/pulumi/resolved";
 import { planCluster } from "../../../config/clusterPlan";
 import { readCertificates } from "../../../config/files/readCertificates";
 import type { ClusterConfig } from "../../../config/schema/cluster";
+import { constructCluster } from "../../../package/constructCluster";
 import { revealed } from "../../../package/secrets";
 import { externalCa, smallCluster } from "../../support/configs/examples";
 import { differences, effectsOf } from "../../support/engine/effects";
@@ -110,6 +111,14 @@ describe("oidc", () => {
             const output = registeredClusters()[0].oidcKubeconfig as pulumi.Output<string>;
             assert.equal(await pulumi.isSecret(output), false);
             assertGolden("oidc/kubeconfig.txt", await resolved(output));
+        });
+
+        it("is an output of the Pulumi package, too", async () => {
+            await register();
+            const inputs = { ...smallCluster({ oidc: [plain, full] }), sshPrivateKey: testCa.privateKey };
+            const { state } = await constructCluster("c", "kubeadm-ha:index:Cluster", inputs, {});
+            assertGolden("oidc/kubeconfig.txt", await resolved(state.oidcKubeconfig as pulumi.Output<string>));
+            await register(); // waits for the remaining registrations
         });
 
         it("does not exist without an issuer", async () => {
