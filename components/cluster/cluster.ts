@@ -16,6 +16,7 @@ import { ExternalEtcd } from "../etcd/externalEtcd";
 import { requireSecretAccessKey, storeSnapshots } from "../etcd/snapshotStore";
 import { loggingRequests } from "../hostFiles/auditPolicy";
 import { authenticating } from "../hostFiles/authentication";
+import { stackedQuota } from "../hostFiles/etcdQuota";
 import { maintainedVersion } from "../hostFiles/maintainCommand";
 import { apiServerAddress } from "../hostFiles/nginxConfiguration";
 import { refusingRevokedNodes } from "../hostFiles/revocation";
@@ -198,10 +199,11 @@ export class KubeadmCluster extends pulumi.ComponentResource {
 
         // Change what all nodes read from the cluster, then existing masters one at a time; then new ones join.
         const [on] = byName(masters);
-        const granted = grantAccess({ ...context, on, after: [initialized] }, child);
+        const staged = oneAtATime(masters, (master, earlier) => master.stage([...removed, ...earlier]));
+        const writable = stackedQuota(plan) ? staged.all : []; // a full etcd gets its higher quota there
+        const granted = grantAccess({ ...context, on, after: [initialized, ...writable] }, child);
         // Nodes that leave do so before their load balancer.
         const reachable = [granted, ...loadBalancers.ready];
-        const staged = oneAtATime(masters, (master, earlier) => master.stage([...removed, ...earlier]));
         gates.before(staged.all);
         const mastersReconciled = oneAtATime(masters, (master, earlier) =>
             master.reconcile(

@@ -5,6 +5,7 @@ import { controlPlaneFiles } from "../hostFiles/controlPlaneFiles";
 import { type DeliveredFile, listFile } from "../hostFiles/delivery";
 import { encryptionFile } from "../hostFiles/encryptionConfiguration";
 import { etcdEndpoints, etcdPrefix } from "../hostFiles/etcdEndpoints";
+import { stackedQuota } from "../hostFiles/etcdQuota";
 import { masterJoinConfiguration, masterSettings } from "../hostFiles/kubeadmConfiguration";
 import { type BackEnd, backEndOf } from "../hostFiles/nginxConfiguration";
 import { packagesDigest } from "../hostFiles/packagesDigest";
@@ -37,12 +38,14 @@ export class JoiningMaster extends ClusterNode {
     }
 
     /**
-     * Puts new packages next to the running ones, for a later `maintain`.
+     * Puts new packages next to the running ones, for a later `maintain`. Gives a full etcd its configured quota.
      * @param after the same step on other masters
      */
     stage(after: pulumi.Resource[]): HostStep {
         const { plan } = this.args;
-        const command = ["stage", plan.kubernetesVersion, ...packagesDigest(plan)].join(" ");
+        const quota = stackedQuota(plan);
+        const words = [plan.kubernetesVersion, ...packagesDigest(plan), ...(quota ? [`quota=${quota}`] : [])];
+        const command = ["stage", ...words].join(" ");
         return this.host.stepOfLiving(this.host.resourceName("stage"), command, {
             parent: this,
             dependsOn: [this.prepared, ...after],

@@ -3,6 +3,7 @@
 # restart for new CAs.
 set -euo pipefail
 . /etc/kubeadm-ha/host.conf
+. "$STEP_LIB/control-plane/traffic.sh"
 . "$STEP_LIB/core/disk.sh"
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
@@ -10,6 +11,7 @@ set -euo pipefail
 . "$STEP_LIB/etcd/etcd.sh"
 . "$STEP_LIB/etcd/external-member-settings.sh"
 . "$STEP_LIB/etcd/external-member.sh"
+. "$STEP_LIB/etcd/quota.sh"
 . "$STEP_LIB/etcd/snapshots.sh"
 . "$STEP_LIB/node/containerd.sh"
 . "$STEP_LIB/node/identity.sh"
@@ -50,12 +52,16 @@ fi
 ! is_member || [ -e "$started_with" ] || cp "$etcd_ca" "$started_with"
 receive_files
 if is_member; then
+  let_in # a killed `defragment` has kept clients away
+  refuse_lasting_alarm
+  accepted_alarm=NOSPACE
   cmp -s "$etcd_ca" "$started_with" || restart_member
   if [ ! -e "$expired_marker" ]; then wait_for_member 60 "etcd answers with its new certificates"; fi
   follow_member_packages
   configure_containerd
   follow_member_kubelet_settings
   if [ -n "${ETCD_VERSION:-}" ]; then follow_member_settings; fi
+  clear_alarm_after_last_member
   restrict_files
   mark_joined
   rm -f "$started_with" "$expired_marker"

@@ -43,13 +43,13 @@ restore_manifests() {
 # members have the new minor version.
 upgraded_etcd_serves() {
   [ -e "$kept_manifests/etcd.yaml" ] && [ "$(etcd_version_in "$kept_manifests/etcd.yaml")" != "$(etcd_version_in "$manifests/etcd.yaml")" ] \
-    && etcdctl endpoint health >/dev/null 2>&1
+    && own_member_serves
 }
 
 # Healthy new manifests stay, and the change continues from there.
 mend_manifests() {
   ! within 60 control_plane_healthy || return 0
-  if [ "$ETCD" = stacked ] && etcdctl endpoint health >/dev/null 2>&1 && ! within 20 no_other_member_is_dead; then
+  if [ "$ETCD" = stacked ] && own_member_serves && ! within 20 no_other_member_is_dead; then
     say "its control plane is not healthy after an interrupted change, and stays as it is while another etcd member is down"
     return
   fi

@@ -62,7 +62,7 @@ remove_static_pods() {
 
 control_plane_healthy() {
   api_server_ready && answers https://127.0.0.1:10257/healthz && answers https://127.0.0.1:10259/healthz \
-    && { [ "$ETCD" != stacked ] || etcdctl endpoint health; }
+    && { [ "$ETCD" != stacked ] || own_member_serves; }
 }
 
 # restart_control_plane COMMAND…: runs COMMAND while kubelet and the control plane are stopped.

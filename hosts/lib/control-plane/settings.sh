@@ -143,4 +143,8 @@ refuse_manifests() {
 
 # Uploads the configuration for joining nodes and for the next upgrade. A separate step (follow-addons) updates
 # kubeadm's add-ons.
-tell_cluster() { kubeadm_phase "$present_configuration" upload-config all; }
+tell_cluster() {
+  (kubeadm_phase "$present_configuration" upload-config all) && return
+  if [ "$ETCD" = stacked ]; then refuse_present_alarm; fi
+  exit 1
+}

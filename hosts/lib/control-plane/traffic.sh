@@ -8,7 +8,6 @@ readonly lib_traffic=1
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/node/node.sh"
 
-readonly api_port=6443
 # When an API server is told to stop, it is no longer ready, leaves the Service `kubernetes`, and serves for another 7 s
 # (components/hostFiles/kubeadmConfiguration.ts). In that time, the kube-proxies stop forwarding connections to it.
 readonly seconds_to_leave=6
@@ -43,6 +42,9 @@ guard_api_server() {
   done
 }
 
+# A host of external etcd has no API server. Its clients are those of etcd.
+port_of_clients() { if [ "${ROLE:-}" = etcd ]; then echo 2379; else echo 6443; fi; }
+
 turn_away() {
   if command -v nft >/dev/null; then
     run nft --file - <<RULES
@@ -51,7 +53,7 @@ flush table inet kubeadm_ha
 table inet kubeadm_ha {
   chain input {
     type filter hook input priority filter - 10; policy accept;
-    tcp dport $api_port ct state new fib saddr type != local reject with tcp reset
+    tcp dport $(port_of_clients) ct state new fib saddr type != local reject with tcp reset
   }
 }
 RULES
@@ -70,6 +72,6 @@ let_in() {
 
 # visitors_rule iptables|ip6tables --insert|--delete
 visitors_rule() {
-  run "$1" --wait "$2" INPUT --protocol tcp --dport "$api_port" --match conntrack --ctstate NEW --match addrtype ! --src-type LOCAL \
+  run "$1" --wait "$2" INPUT --protocol tcp --dport "$(port_of_clients)" --match conntrack --ctstate NEW --match addrtype ! --src-type LOCAL \
     --match comment --comment kubeadm-ha-upgrade --jump REJECT --reject-with tcp-reset
 }

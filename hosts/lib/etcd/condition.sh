@@ -9,22 +9,32 @@
 readonly lib_condition=1
 . "$STEP_LIB/core/say.sh"
 
+readonly if_full="run 'npm run defragment', or raise quota-backend-bytes (see docs/operations/etcd.md); then run 'pulumi up' again"
+# NOSPACE in steps that end this alarm.
+accepted_alarm=''
+
 # quorum_of NUMBER-OF-VOTERS
 quorum_of() { echo $(($1 / 2 + 1)); }
 
 # condition_of ANSWER URL: ANSWER is what `etcdctl endpoint health` or /health says about the member, and may be empty.
 # Both call a member with an alarm unhealthy, and etcdctl has the same words for a slow member as for a dead one.
 condition_of() {
-  local alarm_pattern='(Active Alarm\(s\):|"ALARM) ([A-Z]+)'
   if [[ $1 == *' is healthy'* || $1 == *'"health":"true"'* ]]; then
     echo healthy
-  elif [[ $1 =~ $alarm_pattern ]]; then
-    echo "alarm:${BASH_REMATCH[2]}"
+  elif [ -n "$(alarm_in "$1")" ]; then
+    echo "alarm:$(alarm_in "$1")"
   elif is_port_open "$2"; then
     echo slow
   else
     echo dead
   fi
+}
+
+# alarm_in ANSWER: prints the worst alarm in such an answer, or nothing.
+alarm_in() {
+  local pattern='(Active Alarm\(s\):|"ALARM) ([A-Z]+)'
+  [[ $1 =~ $pattern ]] || return 0
+  if [[ $1 == *CORRUPT* ]]; then echo CORRUPT; else echo "${BASH_REMATCH[2]}"; fi
 }
 
 # is_port_open [SCHEME://]HOST:PORT: the kernel accepts them even for a program that gets no CPU time.
@@ -49,9 +59,8 @@ format_condition() {
 # refuse_alarm TEXT: ends the step if a condition in the text is an alarm. An alarm applies to all members.
 # Source: https://etcd.io/docs/latest/op-guide/maintenance/#space-quota
 refuse_alarm() {
-  [[ $1 =~ alarm:([A-Z]+) ]] || return 0
-  [ "${BASH_REMATCH[1]}" != NOSPACE ] || die "etcd runs, but has raised the alarm NOSPACE: its database has reached its quota, so it accepts no writes" \
-    "compact and defragment etcd, then run 'etcdctl alarm disarm' (see docs/operations/README.md, etcd is full); then run 'pulumi up' again, with a higher quota-backend-bytes if you need one"
+  [[ $1 =~ alarm:([A-Z]+) && ${BASH_REMATCH[1]} != "$accepted_alarm" ]] || return 0
+  [ "${BASH_REMATCH[1]}" != NOSPACE ] || die "etcd runs, but has raised the alarm NOSPACE: its database has reached its quota, so it accepts no writes" "$if_full"
   die "etcd runs, but has raised the alarm ${BASH_REMATCH[1]}" \
     "find the member with 'etcdctl alarm list', and see https://etcd.io/docs/latest/op-guide/data_corruption/; then run 'pulumi up' again"
 }

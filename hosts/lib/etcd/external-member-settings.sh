@@ -13,6 +13,7 @@ readonly lib_external_member_settings=1
 . "$STEP_LIB/etcd/etcd.sh"
 . "$STEP_LIB/etcd/external-member.sh"
 . "$STEP_LIB/etcd/leadership.sh"
+. "$STEP_LIB/etcd/quota.sh"
 . "$STEP_LIB/etcd/snapshots.sh"
 . "$STEP_LIB/node/kubelet.sh"
 . "$STEP_LIB/node/manifests.sh"
@@ -29,6 +30,18 @@ follow_member_settings() {
     confirm_change etcd_pod # an interrupted step installed it, and kubelet would not start it again
   fi
   rm -rf "$wanted_manifests"
+}
+
+# A full member is changed only if its configured quota leaves room.
+refuse_lasting_alarm() {
+  local pod=$static_pod quota
+  is_full || return 0
+  if [ -n "${ETCD_VERSION:-}" ]; then
+    render_pod
+    pod=$wanted_manifests/etcd.yaml
+  fi
+  quota=$(argument "$pod" quota-backend-bytes | tail -n 1)
+  refuse_small_quota "${quota:-$default_quota}"
 }
 
 # Uses the initial cluster that the member was created with: etcd reads it only while it has no data.
@@ -49,7 +62,7 @@ follow_member_kubelet_settings() {
   move_leadership_away || die "etcd's leadership could not be handed over"
   install -m 0644 "$wanted" "$kubelet_settings"
   try_kubelet_settings
-  wait_until 120 "this host's etcd answers for 10 s" steady 10 member_answers
+  wait_until 120 "this host's etcd answers for 10 s" steady 10 own_member_serves
   end_change kubelet
 }
 
@@ -86,11 +99,11 @@ replace_pod() {
 }
 
 save_etcd_pod() { keep_copy "$static_pod" "${backups[etcd_pod]}"; }
-restore_etcd_pod() { put_manifest "${backups[etcd_pod]}" && { within 120 member_answers || true; }; } # kubelet restarts it
-verify_etcd_pod() { within 120 steady 10 member_answers; }
+restore_etcd_pod() { put_manifest "${backups[etcd_pod]}" && { within 120 own_member_serves || true; }; } # kubelet restarts it
+verify_etcd_pod() { within 120 steady 10 own_member_serves; }
 
 mend_etcd_pod() {
-  ! within 60 member_answers || return 0
+  ! within 60 own_member_serves || return 0
   say "its etcd does not answer after an interrupted change; restores the previous static pod"
   roll_back etcd_pod || true
 }

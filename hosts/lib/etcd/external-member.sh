@@ -21,13 +21,14 @@ is_member() { has_joined && [ -e "$static_pod" ]; }
 # Prints the address that the other members use for this one.
 member_address() { sed -n 's#^ *- --initial-advertise-peer-urls=https://\(.*\):2380$#\1#p' "$static_pod" 2>/dev/null || true; }
 
-member_answers() { etcdctl endpoint health >/dev/null 2>&1; }
-
 # wait_for_member SECONDS CONDITION
 wait_for_member() {
-  ! within "$1" member_answers || return 0
-  refuse_present_alarm
-  die "timed out after $1 s while waiting until $2"
+  if within "$1" own_member_serves; then
+    refuse_alarm "alarm:$(own_alarm)"
+  else
+    refuse_present_alarm
+    die "timed out after $1 s while waiting until $2"
+  fi
 }
 
 # A member with an alarm answers, too.
@@ -106,8 +107,6 @@ forget_lost_members() {
   mapfile -t lost <"$list"
   for one in "${lost[@]}"; do forget_member "${one% *}" "${one#* }"; done
 }
-
-etcd_restarted() { etcd_runs && [ "$(etcd_container)" != "$1" ] && member_answers; }
 
 # Makes etcdctl ask the other members from now on.
 ask_others() {

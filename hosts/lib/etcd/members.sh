@@ -20,6 +20,17 @@ count_members() { list_members | wc -l; }
 
 refuse_silent_etcd() { die "etcd does not answer" "if it has lost its quorum, start the members that are down; if they will not come back, see docs/recovery.md"; }
 
+own_alarm() { alarm_in "$(etcdctl endpoint health 2>&1)"; }
+
+# A full etcd counts, too: neither a restart nor a rollback ends its alarm.
+own_member_serves() {
+  local answer
+  answer=$(etcdctl endpoint health 2>&1) || [ "$(alarm_in "$answer")" = NOSPACE ]
+}
+
+# etcd_restarted CONTAINER
+etcd_restarted() { etcd_runs && [ "$(etcd_container)" != "$1" ] && own_member_serves; }
+
 # The result of probe_members: the lines of list_members, sorted by name, each with the member's condition at its end.
 probed_members=''
 

@@ -124,7 +124,7 @@ record_etcd() {
   retry 'etcd_at 2 put /registry/minions/second value' >/dev/null
   record etcd-version 'etcd --version' '1!d'
   record healthy 'etcd_at 2 endpoint health --cluster'
-  record status 'etcd_at 2 endpoint status --write-out fields' '/^"(MemberID|Leader|Version)"/!d'
+  record status 'etcd_at 2 endpoint status --write-out fields' '/^"(MemberID|Leader|Revision|Version)"/!d'
   record metrics 'curl --silent --fail http://127.0.0.2:2379/metrics' "$metrics"
   record key 'etcd_at 2 get /registry/ /registry0 --keys-only'
   etcd_at 2 snapshot save "$scratch/snapshot" >/dev/null 2>&1
@@ -162,8 +162,23 @@ record_etcd() {
   record log-of-removed 'retry "grep -m 1 -o \"the member has been permanently removed from the cluster\" $scratch/second.log"'
 }
 
+record_full_etcd() {
+  local sizes='s/(total_size_in_bytes) .*/\1 <size>/p; s/(in_use_in_bytes) .*/\1 <used>/p; s/(quota_backend_bytes) .*/\1 <quota>/p; d'
+  ip link set lo up
+  start_etcd full 2 --initial-cluster full=http://127.0.0.2:2380 --quota-backend-bytes 100000
+  retry 'etcd_at 2 put key value' >/dev/null
+  printf %200000s x | etcd_at 2 put key >/dev/null 2>&1
+  record full 'etcd_at 2 endpoint health' 's/^[^ ]+ is/https:\/\/<address>:2379 is/'
+  record database 'curl --silent --fail http://127.0.0.2:2379/metrics | grep -E "^etcd_(mvcc|server)_"' "$sizes"
+  record compacted 'etcd_at 2 compact --physical 2'
+  record compacted-already 'etcd_at 2 compact --physical 2'
+  record defragmented 'etcd_at 2 defrag' 's/ took .*//'
+  record disarmed 'etcd_at 2 alarm disarm' 's/[0-9]{8,}/<number>/; s/ $//'
+}
+
 record_host
 record_runtime
 record_kubeadm
 record_kubectl
 unshare --net --pid --fork --kill-child bash -c record_etcd </dev/null
+unshare --net --pid --fork --kill-child bash -c record_full_etcd </dev/null

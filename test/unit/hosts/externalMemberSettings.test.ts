@@ -29,7 +29,7 @@ describe("interrupted change of an etcd member", () => {
             steady() { shift && "$@"; }
             write_out() { :; }
             render_pod() { :; }
-            member_answers() { ${answers ? "true" : "! grep -q 3.6.8 $static_pod"}; }
+            own_member_serves() { ${answers ? "true" : "! grep -q 3.6.8 $static_pod"}; }
             etcd_restarted() { false; }
             follow_member_settings`,
         );

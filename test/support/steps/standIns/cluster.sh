@@ -9,6 +9,12 @@
 #   registered/HOST       its kubelet has created the Node since it started
 #   pods/HOST.COMPONENT   a running static pod: its id, then the manifest that it was started with
 #   containers/HOST.NAME  a container that a step has started without kubelet
+#   database.HOST         "SIZE IN-USE WITHOUT-HISTORY" of its member, in bytes
+#   alarm                 etcd has raised NOSPACE
+#   compacted             etcd's history is dropped
+#   defragmented          a line for each defragmentation: "HOST [leader] [clients] [probed]"
+#   closed.HOST           a packet rule keeps clients from its member
+#   free.HOST             its free disk space, if that is little
 #   outage                etcd has been without a quorum
 #   errors                what must fail the test, even if the step ignores it
 set -u
@@ -83,6 +89,13 @@ has_quorum() {
 }
 
 member_serves() { member_runs "$1" && [ "$standing" = voter ] && has_quorum; }
+
+# read_database HOST: sets size, used, live and quota.
+read_database() {
+  read -r size used live 2>/dev/null <"$cluster/database.$1" || size=20480 used=20480 live=20480
+  quota=2147483648
+  if [[ -e $cluster/pods/$1.etcd && $(<"$cluster/pods/$1.etcd") =~ quota-backend-bytes=([0-9]+) ]]; then quota=${BASH_REMATCH[1]}; fi
+}
 
 watch_quorum() { has_quorum || : >"$cluster/outage"; }
 

@@ -17,6 +17,10 @@ case $url in
   *:10257/healthz) component=kube-controller-manager respond pod_runs true ;;
   *:10259/healthz) component=kube-scheduler respond pod_runs true ;;
   *:2379/health | *:2379/health'?exclude='*) respond member_runs member_serves ;;
+  *:2379/metrics)
+    member_runs "$name" || reply curl-refused
+    read_database "$name" && reply database
+    ;;
   *:2381/metrics)
     member_runs "$HOST" || reply curl-refused
     if has_quorum; then reply metrics; else reply metrics-without-leader; fi

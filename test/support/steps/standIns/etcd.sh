@@ -12,7 +12,9 @@ for_members() {
 list_member() { answer "member-$standing"; }
 
 tell_health() {
-  if member_serves "$name"; then
+  if member_serves "$name" && [ -e "$cluster/alarm" ]; then
+    answer full || status=$?
+  elif member_serves "$name"; then
     answer healthy
   elif [ "$standing" = learner ]; then
     answer unhealthy-learner || status=$?
@@ -58,6 +60,38 @@ remove_member() {
   reply member-removed
 }
 
+compact() {
+  local host size used live quota
+  [ ! -e "$cluster/compacted" ] || reply compacted-already
+  : >"$cluster/compacted"
+  for host in "$cluster"/members/*; do
+    read_database "${host##*/}"
+    echo "$size $live $live" >"$cluster/database.${host##*/}"
+  done
+  reply compacted
+}
+
+defragment() {
+  local size used live quota troubles=''
+  read_database "$HOST"
+  echo "$used $used $live" >"$cluster/database.$HOST"
+  [ "$(<"$cluster/leader")" != "$HOST" ] || troubles+=' leader'
+  [[ -e $cluster/closed.$HOST || ($HOST == m* && ! -e $cluster/pods/$HOST.kube-apiserver) ]] || troubles+=' clients'
+  ! kubelet_runs "$HOST" || troubles+=' probed'
+  echo "$HOST$troubles" >>"$cluster/defragmented"
+  reply defragmented
+}
+
+disarm() {
+  local host size used live quota
+  for host in "$cluster"/members/*; do
+    read_database "${host##*/}"
+    ! member_runs "${host##*/}" || [ "$size" -lt "$quota" ] || fail_test "clears the alarm while ${host##*/} is full"
+  done
+  rm -f "$cluster/alarm"
+  reply disarmed
+}
+
 connect() {
   local url
   for url in ${1//,/ }; do
@@ -80,6 +114,9 @@ etcdctl() {
     'endpoint health --cluster') for_members tell_health ;;
     'endpoint status --write-out fields') tell_status ;;
     'endpoint status --cluster --write-out fields') for_members tell_status ;;
+    'compact --physical '*) compact ;;
+    defrag) defragment ;;
+    'alarm disarm') disarm ;;
     'snapshot save '*) tar --create --file "$3" --directory "$cluster" nodes cordons version || status=$? ;;
     'get /registry/ '*) for node in "$cluster"/nodes/*; do name=${node##*/} answer key; done ;;
     'get /registry/'*) ;; # there are only Nodes

@@ -17,6 +17,8 @@ refuse() {
 
 need_api() { api_serves "https://$endpoint" || refuse "no API server answers"; }
 
+need_writes() { need_api && { [ ! -e "$cluster/alarm" ] || refuse "etcd accepts no writes"; }; }
+
 preflight() {
   local file
   for file in "$kubernetes/kubelet.conf" "$manifests"/{etcd,kube-apiserver}.yaml "$cluster/pods/$HOST".*; do
@@ -42,6 +44,9 @@ write_etcd() {
   mkdir -p "$manifests" "$data"
   answer etcd.yaml >"$manifests/etcd.yaml"
   if [[ ${1:-} == existing || $configuration == *'"existing"'* ]]; then answer joins-etcd >>"$manifests/etcd.yaml"; fi
+  if [[ $configuration =~ quota-backend-bytes[^0-9]*([0-9]+) ]]; then
+    sed -i "$(grep -n -e '- --' "$manifests/etcd.yaml" | tail -n 1 | cut -d: -f1)a\\    - --quota-backend-bytes=${BASH_REMATCH[1]}" "$manifests/etcd.yaml"
+  fi
 }
 
 start_kubelet() {
@@ -116,7 +121,7 @@ case $* in
   'init phase control-plane all '*) write_control_plane ;;
   'init phase certs '*) [[ $configuration =~ certificatesDir:\ ([^[:space:]]+) ]] && issue "${4/-//}" "${BASH_REMATCH[1]}" ;;
   'certs renew all '*) write_certificates ;;
-  'init phase upload-config all '* | 'upgrade apply '*) need_api && echo "$version" >"$cluster/version" ;;
+  'init phase upload-config all '* | 'upgrade apply '*) need_writes && echo "$version" >"$cluster/version" ;;
   'upgrade node '*) need_api && answer kubelet-settings >"$kubelet/config.yaml" ;;
   *) unknown ;;
 esac

@@ -36,10 +36,13 @@ case $call in
   'nproc ') number=2 reply processors ;;
   'hostname -I') reply addresses ;;
   'ps -o comm= -p 1') reply process-1 ;;
-  'df --output=avail '*) free=100000000000 reply free-space ;;
+  'df --output=avail '*) free=$(cat "$cluster/free.$HOST" 2>/dev/null || echo 100000000000) reply free-space ;;
   'ss --no-header --listening '*) reply no-listener ;;
+  'nft list table inet kubeadm_ha') [ -e "$cluster/closed.$HOST" ] || reply no-table ;;
   'nft list table '*) reply no-table ;;
-  'nft delete table '* | 'nft --file -') ;;
+  'nft delete table inet kubeadm_ha') rm -f "$cluster/closed.$HOST" ;;
+  'nft --file -') if [[ $(cat) == *'dport 2379 ct state new'* ]]; then : >"$cluster/closed.$HOST"; fi ;;
+  'nft delete table '*) ;;
   'openssl x509 '*) read_certificate "$@" ;;
   'openssl dgst '* | 'openssl verify '*) exec real-openssl "$@" ;;
   'openssl s_client -connect '*) about_url "//$3" && cat "$SANDBOX/$name/etc/kubernetes/pki/apiserver.crt" ;;

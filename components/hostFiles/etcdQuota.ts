@@ -1,0 +1,8 @@
+import type { ClusterPlan } from "../../config/clusterPlan";
+
+/** The configured quota of a stacked etcd in bytes, if there is one. */
+export function stackedQuota({ kubeadm }: ClusterPlan): string | undefined {
+    const extraArgs = kubeadm.clusterConfiguration.etcd?.local?.extraArgs ?? [];
+    const value = extraArgs.filter(({ name }) => name === "quota-backend-bytes").at(-1)?.value;
+    return /^[1-9]\d*$/.test(value ?? "") ? value : undefined;
+}

@@ -1,0 +1,53 @@
+# shellcheck shell=bash
+# Gives the full etcd of a stacked master its configured quota. `maintain` cannot: it writes to the API server, and etcd
+# accepts writes only after all members have room.
+
+[[ -v lib_higher_quota ]] && return
+readonly lib_higher_quota=1
+. "$STEP_LIB/control-plane/backup-manifests.sh"
+. "$STEP_LIB/core/rollback.sh"
+. "$STEP_LIB/core/say.sh"
+. "$STEP_LIB/core/wait.sh"
+. "$STEP_LIB/etcd/leadership.sh"
+. "$STEP_LIB/etcd/quota.sh"
+. "$STEP_LIB/node/manifests.sh"
+
+# raise_quota_if_full QUOTA
+raise_quota_if_full() {
+  local accepted_alarm=NOSPACE
+  [ "$ETCD" = stacked ] && [ "${ADOPTED:-no}" != yes ] && etcd_runs && is_full || return 0
+  refuse_small_quota "$1"
+  if [ "$(argument "$manifests/etcd.yaml" quota-backend-bytes)" != "$1" ]; then restart_with_quota "$1"; fi
+  clear_alarm_after_last_member
+}
+
+# The API server keeps running, because it may have to write when it starts.
+restart_with_quota() {
+  local before
+  refuse_unsafe_restart "$NODE_NAME"
+  say "etcd is full: restarts its member with a quota of $(mebibytes "$1")"
+  rm -rf "$wanted_manifests"
+  mkdir -p "$wanted_manifests"
+  with_quota "$1" <"$manifests/etcd.yaml" >"$wanted_manifests/etcd.yaml"
+  begin_change manifests
+  hand_over_leadership
+  before=$(etcd_container)
+  put_manifest "$wanted_manifests/etcd.yaml"
+  { within 240 etcd_restarted "$before" && within 60 steady 5 own_member_serves; } \
+    || refuse_manifests "the configured quota" "correct quota-backend-bytes, then run 'pulumi up' again"
+  end_change manifests
+}
+
+# with_quota QUOTA: sets it in the manifest on stdin. kubeadm puts a new argument last, too, so `maintain` finds no change.
+with_quota() {
+  awk -v argument="- --quota-backend-bytes=$1" '
+    /^ *- --quota-backend-bytes=/ { sub(/-.*/, argument); found = 1 }
+    /^ *- --/ { last = NR }
+    { line[NR] = $0 }
+    END {
+      for (i = 1; i <= NR; i++) {
+        print line[i]
+        if (i == last && !found) { sub(/-.*/, argument, line[i]); print line[i] }
+      }
+    }'
+}
