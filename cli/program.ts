@@ -93,6 +93,14 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
         .option("--effective", "also those that have their default")
         .addOption(json());
 
+    onCluster(
+        "defragment",
+        "Frees the unused space in etcd's database, and clears the alarm NOSPACE",
+        "Takes a snapshot, compacts, and defragments one member at a time (docs/operations/etcd.md). Exit status: 0 if all members are defragmented and etcd accepts writes, else 1.",
+        1,
+        () => require("./defragment/main"),
+    ).option("--keep-history <seconds>", "of revisions that stay; the command waits that long", seconds, 60);
+
     command(
         "init",
         "Writes a project for a list of hosts, or for a running kubeadm cluster",

@@ -30,6 +30,14 @@ const upgradeCode = [
     "components/cluster/upgradeOrder.ts",
 ];
 
+const quotaCode = [
+    "test/cluster/etcdQuota.ts",
+    "cli/defragment",
+    "hosts/lib/etcd/defragmentation.sh",
+    "hosts/lib/etcd/quota.sh",
+    "hosts/steps/defragment.sh",
+];
+
 const networkAddonCode = [
     "test/cluster/networkPolicies.ts",
     "hosts/lib/node/network-addons.sh",
@@ -61,6 +69,8 @@ export const subjects: Record<string, string[]> = {
         "components/hostFiles/accessRules.ts",
     ],
     cluster: ["hosts/steps", "hosts/lib/load-balancer", "components/cluster", "components/nodes"],
+    defragment: [...quotaCode, "hosts/lib/control-plane/higher-quota.sh"],
+    defragmentExternalEtcd: [...quotaCode, "hosts/steps/maintain-etcd.sh"],
     drift: ["hosts/lib/core/record.sh", "hosts/status", "cli/status", "components/hostReport"],
     dualStack: ["hosts/lib/node/dual-stack.sh", "components/addons/flannel.ts", "cli/verify", "hosts/verify"],
     encryption: [

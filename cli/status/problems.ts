@@ -1,4 +1,6 @@
 import { differenceInWords } from "../../components/hostReport/hostAnswer";
+import { commandLine } from "../commandLine";
+import { fullEtcd } from "../etcdQuota";
 import type { Finding } from "../findings";
 import {
     type ClusterStatus,
@@ -10,8 +12,7 @@ import {
 
 /** Days before the expiry of a certificate. Pulumi renews the masters' certificates earlier, if `pulumi up` runs. */
 const notice = { certificates: 30, cas: 180 };
-/** Share of etcd's limit. At the limit, etcd accepts no more writes. */
-const fullEtcd = 0.8;
+const makeRoom = `run '${commandLine("defragment")}', or raise quota-backend-bytes: docs/operations/etcd.md`;
 const day = 86_400_000;
 
 /** Finds what a person should know, by host name; "" for the whole cluster. */
@@ -174,13 +175,8 @@ function etcdProblems({ answers, slow, hasLeader, alarm, size, quota, snapshotFa
         ...(snapshotFailed
             ? [yellow("its last snapshot of etcd has failed", "see 'journalctl -u kubeadm-ha-snapshot' on this host")]
             : []),
-        ...(share > fullEtcd
-            ? [
-                  yellow(
-                      `its etcd database uses ${Math.round(share * 100)} % of its limit`,
-                      "defragment it, or remove objects",
-                  ),
-              ]
+        ...(share >= fullEtcd
+            ? [yellow(`its etcd database uses ${Math.round(share * 100)} % of its limit`, makeRoom)]
             : []),
     ];
 }
@@ -189,7 +185,7 @@ function alarmProblem(alarm: string): Finding {
     return alarm.includes("NOSPACE")
         ? red(
               "its etcd member runs, but has the alarm NOSPACE: the database has reached its quota, so it accepts no writes",
-              "compact and defragment etcd, then run 'etcdctl alarm disarm': docs/operations/README.md, etcd is full",
+              makeRoom,
           )
         : red(`its etcd member is unhealthy: ${alarm}`, "see its log: crictl logs");
 }

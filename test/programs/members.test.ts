@@ -1,8 +1,5 @@
 import { strict as assert } from "node:assert";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { deliver } from "../../components/hostFiles/delivery";
-import { projectFolder } from "../../toolchain/projectState";
 import { HostFolder, type ShellRun } from "../support/hostFolder";
 import { LoopbackEtcd } from "../support/loopbackEtcd";
 
@@ -10,7 +7,7 @@ import { LoopbackEtcd } from "../support/loopbackEtcd";
 describe("members of a real etcd", function () {
     this.timeout(300_000);
 
-    const namesTheWayOut = /alarm NOSPACE.*\ncompact and defragment etcd, then run 'etcdctl alarm disarm'/;
+    const namesTheWayOut = /alarm NOSPACE.*\nrun 'npm run defragment', or raise quota-backend-bytes/;
     let host: HostFolder;
     let etcd: LoopbackEtcd;
 
@@ -62,9 +59,18 @@ describe("members of a real etcd", function () {
             assert.match(refusalOf("forget_member m3"), /m3 is declared lost, but .* has the alarm NOSPACE/);
         });
 
-        it("accept writes after the documented commands", () => {
-            const page = readFileSync(join(projectFolder, "docs/operations/README.md"), "utf8");
-            succeeds([...(page.match(/^ +etcdctl .*/gm) ?? []), "etcdctl put key x", "refuse_dead_member"].join("\n"));
+        it("keep the alarm until the last one is defragmented, and then accept writes", () => {
+            const defragment = (name: string) => `
+                . "$STEP_LIB/etcd/defragmentation.sh"
+                etcdctl() { "${etcd.programs}/etcdctl" --endpoints ${etcd.members[name].clientUrl} "$@"; }
+                require_other_members
+                compact_to "$(status_field Revision)"
+                defragment_member
+                clear_full_alarm || echo "$without_room"`;
+            assert.match(succeeds(defragment("m1")), /^m2 has \d MiB of 2 MiB, m3 has/);
+            assert.match(succeeds(defragment("m2")), /^m3 has/);
+            assert.equal(succeeds(defragment("m3")), "");
+            succeeds("etcdctl put key x; refuse_dead_member");
         });
     });
 

@@ -122,8 +122,22 @@ describe("status of a cluster", () => {
         const m1 = master(1, 'fact\tetcd-health\t{"health":"false","reason":"ALARM NOSPACE"}'); // from etcd 3.7.0
         const m2 = master(0, "fact\tetcd-health\t");
         const words = inWords(...examined({ lb: balancer, m1, m2, m3: master(0), w1: answer() }));
-        assert.match(words, /m1: .*alarm NOSPACE.*\n.*compact and defragment etcd, then run 'etcdctl alarm disarm'/);
+        assert.match(words, /m1: .*alarm NOSPACE.*\n.*run 'npm run defragment'/);
         assert.match(words, /m2: its etcd member runs, but is slow/);
+    });
+
+    it("warns from 80 % of etcd's quota on", () => {
+        const using = (size: number) =>
+            master(
+                0,
+                `fact\tetcd_mvcc_db_total_size_in_bytes\t${size}`,
+                "fact\tetcd_server_quota_backend_bytes\t1e+09",
+            );
+        const words = inWords(
+            ...examined({ lb: balancer, m1: master(1), m2: using(7.9e8), m3: using(8e8), w1: answer() }),
+        );
+        assert.match(words, /m3: its etcd database uses 80 % of its limit\n.*run 'npm run defragment'/);
+        assert.doesNotMatch(words, /m2: its etcd database/);
     });
 
     it("needs no API server", () => {

@@ -1,0 +1,8 @@
+# clear-alarm: the last step of `npm run defragment`, on one host. Clears the alarm NOSPACE if all members have room.
+set -euo pipefail
+. /etc/kubeadm-ha/host.conf
+. "$STEP_LIB/core/say.sh"
+. "$STEP_LIB/etcd/quota.sh"
+
+clear_full_alarm || die "the alarm NOSPACE stays, because the data fills the quota even after a defragmentation: $without_room" \
+  "raise quota-backend-bytes and run 'pulumi up'; or delete objects that you do not need, then run the same command again (see docs/operations/etcd.md)"
