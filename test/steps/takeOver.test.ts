@@ -1,0 +1,82 @@
+import { strict as assert } from "node:assert";
+import { assertConsistsOf, assertRefused } from "../support/steps/checks";
+import { describeChange } from "../support/steps/describeChange";
+import { afterSteps, oneMaster, onStacked, situation } from "../support/steps/situations";
+import type { Step } from "../support/steps/steps";
+
+const newId = "0a0a0a0a-0000-4000-8000-00000000000b";
+/** As the mocks make it. */
+const formerId = "ours-id RESULT";
+const idFile = "var/lib/kubeadm-ha/cluster-id/node";
+
+const step = (host: string, name: string, args: string[], stdin = "#last\n"): Step => ({
+    host,
+    name,
+    keepsHolds: true,
+    input: async () => ({ args, stdin }),
+});
+const takeOver = (host: string, former = formerId, role = "node"): Step =>
+    step(host, "take-over", [role, newId, former]);
+
+const joined = afterSteps(oneMaster, onStacked("w1", "join"));
+/** Versions before 0.3.0 leave no holds, and the first one no id. */
+const ofOldest = situation(joined, (cluster) => cluster.shell("m1", "rm -r /var/lib/kubeadm-ha/{holds,cluster-id}"));
+
+describeChange("take-over: a master", {
+    given: joined,
+    steps: [takeOver("m1")],
+    check(cluster) {
+        assert.equal(cluster.host("m1").read(idFile), `${newId}\n`);
+        assertConsistsOf(cluster, ["m1"], ["m1", "w1"]);
+    },
+});
+
+describe("a host that a new stack has taken over", function () {
+    this.timeout(120_000);
+
+    const taken = afterSteps(joined, [takeOver("m1")]);
+
+    it("refuses the steps of the former stack", async () => {
+        const cluster = await taken();
+        for (const name of ["prepare", "maintain", "hold", "grant-access"]) {
+            await assertRefused(cluster, onStacked("m1", name), /belongs to another cluster.*recover --state/s);
+        }
+    });
+
+    it("ignores its deletes, also those of 0.1.0 and 0.2.0, which have the scripts in their first line", async () => {
+        const cluster = await taken();
+        const before = cluster.save();
+        const stdin = `#cluster ${formerId}\n#last\n`;
+        for (const one of [
+            step("m1", "release", ["m1", "reset"], stdin),
+            step("m1", "leave", [], stdin),
+            step("m1", "reset", [], stdin),
+            step("m1", "reset", ["--confirmed"], stdin),
+            step("m1", "reset", [], `H4sIAAAAAAAC\n${stdin}`),
+        ]) {
+            assert.match(await cluster.run(one), /is left unchanged/);
+        }
+        assert.deepEqual(cluster.changes(before), []);
+    });
+
+    it("refuses the deletes of a state without an id, although that version has left no holds", async () => {
+        const cluster = await ofOldest();
+        await cluster.run(takeOver("m1", ""));
+        for (const name of ["leave", "reset"]) {
+            await assertRefused(cluster, [step("m1", name, [], "H4sIAAAAAAAC\n#last\n")], /so it changes nothing/);
+        }
+        assert.ok(cluster.host("m1").has("scripts/new"), "the scripts are not protected from that version");
+    });
+
+    it("is not taken by a stack that knows another former id", async () => {
+        await assertRefused(await joined(), [takeOver("m1", "0c")], /now belongs to another stack/);
+    });
+
+    it("has an id for each role", async () => {
+        const cluster = await joined();
+        await cluster.run(takeOver("m1", formerId, "load-balancer"));
+        assert.equal(cluster.host("m1").read(idFile), `${formerId}\n`);
+        const removal = step("m1", "remove-load-balancer", [], `#cluster ${formerId}\n#last\n`);
+        assert.match(await cluster.run(removal), /is left unchanged/);
+    });
+});
