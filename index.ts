@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { KubeadmCluster, lastOutputs, refuseUnsupportedUpgrade, traceErrorsOnly } from "./components";
+import { lastRecovered } from "./components/pki/recovered";
 import { withDefaultsOfNewClusters } from "./config/newClusterDefaults";
 import { readStack } from "./config/stackConfig";
 import { newest } from "./config/upgradePolicy";
@@ -12,7 +13,9 @@ export = async () => {
     const from = await refuseUnsupportedUpgrade(config.kubernetesVersion, outputs);
     // All resource names begin with it, so it stays the same after a stack is renamed.
     const { clusterName = pulumi.getStack() } = outputs;
-    const cluster = new KubeadmCluster(String(clusterName), withDefaultsOfNewClusters(config, outputs));
+    const name = String(clusterName);
+    const recovered = await lastRecovered(name);
+    const cluster = new KubeadmCluster(name, { ...withDefaultsOfNewClusters(config, outputs), recovered });
     if (from && from !== config.kubernetesVersion) {
         const order =
             newest([from, config.kubernetesVersion]) === from

@@ -34,6 +34,7 @@ import { certificateWarnings, type Ends, lastingCertificateWarnings } from "../p
 import { encryptionKeys } from "../pki/encryptionKeys";
 import { requireEtcdClientKey } from "../pki/etcdClient";
 import { Pki } from "../pki/pki";
+import type { RecoveredValues } from "../pki/recovered";
 import { clusterType } from "../pulumi/clusterTypes";
 import { keepSecretsOutOfDebugLog } from "../pulumi/debugLog";
 import { throwWithFixedMessage } from "../pulumi/fixedMessage";
@@ -52,6 +53,7 @@ import { encryptAgain } from "./encryptionRollout";
 import { FirstMaster } from "./firstMaster";
 import { knownAddresses, type LateClusterArgs } from "./lateAddresses";
 import { reportProgress } from "./progress";
+import { Recovery } from "./recovery";
 import { chooseRunner, commandRunnerWarnings } from "./runnerChoice";
 import { checkState } from "./stateCheck";
 import { batchSize, upgradeOrder } from "./upgradeOrder";
@@ -69,6 +71,8 @@ export interface KubeadmClusterArgs extends ClusterConfig, SshSecrets {
     masterCount?: number;
     /** Resources that a host needs, such as its machine, by the host's name. `KubeadmCluster.create` finds them itself. */
     machines?: Record<string, pulumi.Resource[]>;
+    /** What `recover --state` has written to the state. Only this project's own program sets it. */
+    recovered?: RecoveredValues;
 }
 
 /**
@@ -123,11 +127,14 @@ export class KubeadmCluster extends pulumi.ComponentResource {
 
     constructor(name: string, args: KubeadmClusterArgs, opts?: pulumi.ComponentResourceOptions) {
         keepSecretsOutOfDebugLog();
-        const { plan, applied, runnerName, access, etcdClientKey, s3SecretAccessKey } = planArgs(name, args);
+        const { plan, applied, runnerName, access, recovery, etcdClientKey, s3SecretAccessKey } = planArgs(name, args);
         const manifest = networkManifest(plan, name);
         const manifests = addonManifests(plan, name);
         const resources: pulumi.Resource[] = [];
         const transformations = [...(opts?.transformations ?? []), followRename, collectInto(resources)];
+        if (recovery) {
+            transformations.push(recovery.takeOverAddons);
+        }
         super(clusterType, name, {}, { ...opts, transformations });
         const child = { parent: this };
         for (const warning of [
@@ -147,21 +154,24 @@ export class KubeadmCluster extends pulumi.ComponentResource {
             networkObjects,
             runnerName,
             init,
+            recovery,
             resources,
         }).catch(throwWithFixedMessage);
         checked.catch(() => {}); // the outputs report it, but may begin to wait for it later
         // Every step needs the id, so none runs before this check.
         const clusterId = init.id.result.apply((id) => checked.then(() => id));
-        const runner = runnerName === "plugin" ? pluginRunner : commandRunner(checked.then(({ state }) => state));
+        const chosen = runnerName === "plugin" ? pluginRunner : commandRunner(checked.then(({ state }) => state));
+        const runner = recovery?.catchingUp(chosen) ?? chosen;
         const adoption = plan.adopted
             ? new Adoption(`${name}-adoption`, { cluster: name, clusterId, plan, access, runner }, child)
             : undefined;
-        const pki = new Pki(`${name}-pki`, { plan, etcdClientKey, importFrom: adoption?.source }, child);
+        const former = { recovered: recovery?.pki(plan.pki.generation, this), recoveredUntil: recovery?.facts.until };
+        const pki = new Pki(`${name}-pki`, { plan, etcdClientKey, importFrom: adoption?.source, ...former }, child);
         this.kubeconfig = pki.adminKubeconfig(plan.endpoint);
         this.oidcKubeconfig = pki.oidcKubeconfig();
         const gates = new UpgradeGates(name, plan, this.kubeconfig, child);
         const repairs = watchHosts(name, plan, access, child);
-        const encryption = encryptionKeys(name, plan, child);
+        const encryption = encryptionKeys(name, plan, child, (generation) => recovery?.encryptionKey(generation, this));
         const context = {
             cluster: name,
             clusterId,
@@ -301,6 +311,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
             },
             child,
         );
+        recovery?.record(this, [...resources, ...this.addons.podNetwork]);
         const guarded = [...resources, ...this.addons.podNetwork];
         guardDeletion({ ...context, on: on.host, resources: guarded, protect: plan.protect }, child);
         // Settings that the masters have refused must not become the ones that later runs insist on.
@@ -346,14 +357,16 @@ function collectInto(resources: pulumi.Resource[]): pulumi.ResourceTransformatio
 
 /** Creates the plan of the cluster and the access to its hosts. */
 function planArgs(name: string, args: KubeadmClusterArgs) {
-    const { masterCount, machines, etcdClientKey, s3SecretAccessKey, ...rest } = args;
+    const { masterCount, machines, recovered, etcdClientKey, s3SecretAccessKey, ...rest } = args;
     const { sshPrivateKey, sshPrivateKeyPassword, sudoPassword, sudoPasswords, ...config } = rest;
-    const plan = loggingRequests(authenticating(refusingRevokedNodes(planCluster(config, masterCount, name))));
+    const recovery = recovered && new Recovery(name, recovered);
+    const planned = loggingRequests(authenticating(refusingRevokedNodes(planCluster(config, masterCount, name))));
+    const plan = recovery?.withRouterId(planned) ?? planned;
     requireEtcdClientKey(plan, etcdClientKey);
     requireSecretAccessKey(plan, s3SecretAccessKey);
     const runnerName = chooseRunner(plan);
     const secrets = { sshPrivateKey, sshPrivateKeyPassword, sudoPassword, sudoPasswords };
     const access = new SshAccess(plan, secrets, machines, runnerName);
     const applied: AppliedConfig = { config, masterCount, secrets: [...rememberedSecrets()] };
-    return { plan, applied, runnerName, access, etcdClientKey, s3SecretAccessKey };
+    return { plan, applied, runnerName, access, recovery, etcdClientKey, s3SecretAccessKey };
 }

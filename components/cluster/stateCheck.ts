@@ -9,8 +9,9 @@ import { resolved } from "../pulumi/resolved";
 import { type ClusterRecord, checkedRecord } from "./clusterRecord";
 import { refuseFailingJoins } from "./failingJoins";
 import type { FirstMaster } from "./firstMaster";
+import type { Recovery } from "./recovery";
 import { migrationWarnings, type RunnerName, refuseRunnerMismatch } from "./runnerChoice";
-import { hasHadCluster, networkInState, stepsInState } from "./stepsInState";
+import { hasHadCluster, networkInState, type StepInState, stepsInState } from "./stepsInState";
 import { adviceForNewCluster, summary } from "./summary";
 
 export interface StateCheckArgs {
@@ -21,6 +22,7 @@ export interface StateCheckArgs {
     networkObjects: KubernetesObject[];
     runnerName: RunnerName;
     init: FirstMaster;
+    recovery?: Recovery;
     /** Those of the cluster. They are read after its constructor has returned. */
     resources: pulumi.Resource[];
 }
@@ -31,7 +33,7 @@ export interface StateCheckArgs {
  */
 export async function checkState(
     cluster: pulumi.Resource,
-    { name, config, plan, networkObjects, runnerName, init, resources }: StateCheckArgs,
+    { name, config, plan, networkObjects, runnerName, init, recovery, resources }: StateCheckArgs,
 ): Promise<{ state: ResourceOutputs; record: ClusterRecord }> {
     const state = await lastResourceOutputs().catch(({ message }: Error): undefined => {
         const words =
@@ -43,15 +45,16 @@ export async function checkState(
         return { state: {}, record };
     }
     const id = await resolved(init.id.result);
-    const steps = stepsInState(state, name, id);
+    const inState = stepsInState(state, name, id);
+    const steps = recovery?.isPending ? [...inState, ...stepsOfLostState(recovery)] : inState;
     const network = networkInState(state, name, id);
-    refuseRunnerMismatch(runnerName, steps);
+    refuseRunnerMismatch(runnerName, inState);
     refuseFailingJoins(plan, steps);
-    const hasNodes = steps.some((step) => step.name.endsWith("-join"));
+    const hasNodes = !recovery?.isPending && steps.some((step) => step.name.endsWith("-join"));
     for (const warning of [
         ...checkNetworkChange(plan, networkObjects, network, hasNodes),
-        ...checkPodRanges(plan, networkObjects, !hasHadCluster(state, name, id)),
-        ...migrationWarnings(runnerName, plan, steps),
+        ...checkPodRanges(plan, networkObjects, !recovery && !hasHadCluster(state, name, id)),
+        ...migrationWarnings(runnerName, plan, inState),
     ]) {
         pulumi.log.warn(warning, cluster);
     }
@@ -60,4 +63,9 @@ export async function checkState(
         pulumi.log.info(advice, cluster);
     }
     return { state, record };
+}
+
+/** The steps that have made the cluster. Their new resources find that there is nothing to do. */
+function stepsOfLostState({ facts }: Recovery): StepInState[] {
+    return ["first-master-found", ...facts.hosts.map((host) => `${host}-join`)].map((name) => ({ name, type: "lost" }));
 }

@@ -10,6 +10,7 @@ export function encryptionKeys(
     cluster: string,
     { encryption }: ClusterPlan,
     opts: pulumi.CustomResourceOptions,
+    recovered?: (generation: number) => string | undefined,
 ): pulumi.Output<string> | undefined {
     if (!encryption) {
         return undefined;
@@ -17,7 +18,10 @@ export function encryptionKeys(
     const generations = keyOrder(encryption).filter((generation) => generation > 0);
     const made = generations.map((generation) => {
         const name = `${cluster}-encryption-key${generation > 1 ? `-${generation}` : ""}`;
-        return irreplaceable("base64", new random.RandomBytes(name, { length: 32 }, opts)).base64;
+        return (
+            recovered?.(generation) ??
+            irreplaceable("base64", new random.RandomBytes(name, { length: 32 }, opts)).base64
+        );
     });
     return pulumi.secret(
         pulumi

@@ -14,6 +14,7 @@ import { type EtcdClient, etcdClient } from "./etcdClient";
 import { GivenCertificates } from "./externalCaCertificates";
 import { presentPki } from "./pkiRotation";
 import type { CaPair, PkiImport, TokenKey } from "./pkiSource";
+import { lostEtcdKey, type RecoveredPki } from "./recovered";
 import { RenewalClock } from "./renewalTrigger";
 import { caFiles, StepIdentities } from "./stepIdentities";
 
@@ -25,6 +26,10 @@ export interface PkiArgs {
     etcdClientKey?: pulumi.Input<string>;
     /** Default: Pulumi makes the PKI. */
     importFrom?: PkiImport;
+    /** What `recover --state` has read, if the cluster still has that generation. It comes before `importFrom`. */
+    recovered?: RecoveredPki;
+    /** When the certificates expire that the masters had at such a recovery: RFC 3339. */
+    recoveredUntil?: string;
 }
 
 /**
@@ -61,7 +66,7 @@ export class Pki extends pulumi.ComponentResource {
     ) {
         super(pkiType, name, {}, opts);
         const child = { parent: this };
-        const source = presentPki(name, args.plan, args.importFrom, child);
+        const source = presentPki(name, args.plan, args.importFrom, child, args.recovered);
         this.plan = args.plan;
         this.kubernetesCa = source.kubernetesCa;
         this.tokenKey = source.serviceAccount.publicKey;
@@ -78,7 +83,11 @@ export class Pki extends pulumi.ComponentResource {
             child,
         );
         this.renewalClock =
-            source.renewalClock ?? new RenewalClock(`${name}-renewal`, args.plan, this.admin.privateKey, child);
+            source.renewalClock ??
+            new RenewalClock(`${name}-renewal`, args.plan, this.admin.privateKey, child, args.recoveredUntil);
+        if (this.etcdCa?.issued) {
+            pulumi.log.warn(lostEtcdKey, this);
+        }
         if (args.plan.pki.external) {
             this.given = new GivenCertificates(name, { plan: args.plan, source }, child);
         }

@@ -7,8 +7,10 @@ import {
     madePki,
     type PkiImport,
     type PkiSource,
+    recoveredPki,
     type TokenKey,
 } from "./pkiSource";
+import type { RecoveredPki } from "./recovered";
 
 /**
  * The PKI that all masters share now. During a rotation, the next generation is trusted in addition to the current one,
@@ -20,12 +22,17 @@ export function presentPki(
     plan: ClusterPlan,
     importFrom: PkiImport | undefined,
     opts: pulumi.CustomResourceOptions,
+    recovered?: RecoveredPki,
 ): PkiSource {
     const { generation, rotate, external } = plan.pki;
     if (external) {
-        return externalPki(name, external, plan, opts);
+        return externalPki(name, external, plan, opts, recovered);
     }
-    const present = importFrom ? adoptedPki(name, importFrom, opts) : madePki(name, generation, plan, opts);
+    const present = recovered
+        ? recoveredPki(recovered, plan)
+        : importFrom
+          ? adoptedPki(name, importFrom, opts)
+          : madePki(name, generation, plan, opts);
     if (!rotate) {
         return present;
     }

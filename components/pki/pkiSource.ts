@@ -11,12 +11,13 @@ import { irreplaceable } from "../pulumi/irreplaceable";
 import type { Host } from "../ssh/host";
 import { CertificateAuthority } from "./certificateAuthority";
 import { CertificateSigner } from "./certificateSigner";
+import type { RecoveredPki } from "./recovered";
 import { RenewalClock } from "./renewalTrigger";
 import { Seal } from "./seal";
 import type { CaName } from "./signingRequest";
 
 /** Certificate of a CA, and its key or a signer that uses it: PEM, the key secret. */
-export type CaPair = TrustedCa & (OwnCa | ForeignCa);
+export type CaPair = TrustedCa & (OwnCa | ForeignCa | LostCa);
 
 interface TrustedCa {
     certificate: pulumi.Output<string>;
@@ -27,12 +28,22 @@ interface TrustedCa {
 interface OwnCa {
     privateKey: pulumi.Output<string>;
     signer?: undefined;
+    issued?: undefined;
 }
 
 /** A CA whose key is neither in Pulumi's state nor on a host. */
 interface ForeignCa {
     privateKey?: undefined;
     signer: CertificateSigner;
+    issued?: undefined;
+}
+
+/** A CA whose key was lost with a former state. */
+interface LostCa {
+    privateKey?: undefined;
+    signer?: undefined;
+    /** Has the certificates that are in use. */
+    issued: RecoveredPki;
 }
 
 /** The key pair that signs service-account tokens: PEM, the private key secret. */
@@ -82,14 +93,35 @@ function tokenKey(name: string, opts: pulumi.CustomResourceOptions): TokenKey {
     return { privateKey: key.privateKeyPem, publicKey: key.publicKeyPem, trusted: key.publicKeyPem };
 }
 
+/** The PKI that `recover --state` has read from the hosts. */
+export function recoveredPki(files: RecoveredPki, { etcd }: ClusterPlan): PkiSource {
+    const ca = (file: string): CaPair => {
+        const certificate = pulumi.output(files[`${file}.crt`]);
+        const key = files[`${file}.key`];
+        return { certificate, trusted: certificate, ...(key ? { privateKey: pulumi.secret(key) } : { issued: files }) };
+    };
+    return {
+        kubernetesCa: ca("ca"),
+        etcdCa: etcd.topology === "existing" ? undefined : ca("etcd/ca"),
+        frontProxyCa: ca("front-proxy-ca"),
+        serviceAccount: recoveredTokenKey(files),
+    };
+}
+
+function recoveredTokenKey(files: RecoveredPki): TokenKey {
+    const publicKey = pulumi.output(files["sa.pub"]);
+    return { privateKey: pulumi.secret(files["sa.key"]), publicKey, trusted: publicKey };
+}
+
 /** A PKI with user-provided CAs. Pulumi makes the key for tokens, because no CA signs it. */
 export function externalPki(
     name: string,
     external: ExternalCaConfig,
     plan: ClusterPlan,
     opts: pulumi.CustomResourceOptions,
+    recovered?: RecoveredPki,
 ): PkiSource {
-    const serviceAccount = tokenKey(`${name}-service-account-key`, opts);
+    const serviceAccount = recovered ? recoveredTokenKey(recovered) : tokenKey(`${name}-service-account-key`, opts);
     const renewalClock = new RenewalClock(`${name}-renewal`, plan, serviceAccount.privateKey, opts);
     const ca = (caName: CaName, file: string): CaPair => {
         // Without other text that the file may contain.

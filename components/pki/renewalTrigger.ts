@@ -1,4 +1,4 @@
-import type * as pulumi from "@pulumi/pulumi";
+import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { validityHours } from "../../config/validation/certificateValidity";
@@ -14,7 +14,14 @@ export class RenewalClock {
     readonly until: pulumi.Output<string>;
     readonly urn: pulumi.Output<string>;
 
-    constructor(name: string, plan: ClusterPlan, privateKey: pulumi.Input<string>, opts: pulumi.CustomResourceOptions) {
+    /** @param earlier end of the clock of a lost state. It counts until it is due, or until this one is replaced. */
+    constructor(
+        name: string,
+        plan: ClusterPlan,
+        privateKey: pulumi.Input<string>,
+        opts: pulumi.CustomResourceOptions,
+        earlier?: string,
+    ) {
         const clock = new tls.SelfSignedCert(
             name,
             {
@@ -29,5 +36,18 @@ export class RenewalClock {
         );
         this.until = clock.validityEndTime;
         this.urn = clock.urn;
+        if (earlier) {
+            const first = new pulumi.Stash(
+                `${name}-first`,
+                { input: this.until },
+                { ...opts, ignoreChanges: ["input"] },
+            );
+            const isDue = Date.parse(earlier) - Date.now() < plan.certificates.renewBeforeDays * 24 * 3_600_000;
+            this.until = pulumi
+                .all([this.until, first.output])
+                .apply(([end, firstEnd]) =>
+                    end === firstEnd && !isDue && Date.parse(earlier) < Date.parse(end) ? earlier : end,
+                );
+        }
     }
 }

@@ -5,8 +5,10 @@ import type { DeliveredFile } from "../hostFiles/delivery";
 import { irreplaceable } from "../pulumi/irreplaceable";
 import { lastLine } from "../ssh/lastLine";
 
-/** Path of the password on the host, in memory. It exists while the step runs. */
-const path = "/run/kubeadm-ha/seal";
+/** The password as a file for the host, in memory. It exists while the step runs. */
+export function sealFile(password: string): DeliveredFile {
+    return { path: "/run/kubeadm-ha/seal", mode: "0600", content: password };
+}
 
 /**
  * Transfers secrets from a host to this program. The host encrypts them (hosts/lib/core/seal.sh), with a password from
@@ -24,7 +26,7 @@ export class Seal {
 
     /** The password as a file for the host, a secret. */
     get file(): pulumi.Output<DeliveredFile> {
-        return pulumi.secret(this.password.apply((content) => ({ path, mode: "0600", content })));
+        return pulumi.secret(this.password.apply(sealFile));
     }
 
     /** Decrypts what the host has encrypted. The result is a secret. */

@@ -14,12 +14,18 @@ export async function lastOutputs(): Promise<Record<string, unknown>> {
 /** By URN. */
 export type ResourceOutputs = Record<string, { outputs?: Record<string, unknown> } | undefined>;
 
+/** By the connection to the engine. A state can be large, so it is read once in a run. */
+const read = new WeakMap<object, Promise<Record<string, unknown>>>();
+
 /** The outputs of each resource in the state. Source: Pulumi's pkg/resource/deploy/builtins.go */
 export async function lastResourceOutputs(): Promise<ResourceOutputs> {
-    if (getMonitor() instanceof MockMonitor) {
+    const monitor = getMonitor() ?? {};
+    if (monitor instanceof MockMonitor) {
         return {}; // unit tests have no state, and their mocks do not expect this call
     }
-    return (await readOwnStack("readStackResourceOutputs", "stackName")) as ResourceOutputs;
+    const outputs = read.get(monitor) ?? readOwnStack("readStackResourceOutputs", "stackName");
+    read.set(monitor, outputs);
+    return (await outputs) as ResourceOutputs;
 }
 
 async function readOwnStack(call: string, argument: string): Promise<Record<string, unknown>> {

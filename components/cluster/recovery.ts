@@ -1,0 +1,63 @@
+import * as pulumi from "@pulumi/pulumi";
+import type { ClusterPlan } from "../../config/clusterPlan";
+import { type KubernetesObject, nameOf } from "../addons/manifest";
+import { RecoveredKeys } from "../pki/recovered";
+import type { StepRunner } from "../ssh/stepRunner";
+
+/** Steps that change only what exists, and so do not run when their resources are created. */
+const followsSettings = /\/step (stage|maintain|follow-addons) /;
+
+/**
+ * A cluster that `recover --state` has taken into this stack. Its first `pulumi up` creates all resources: the steps find
+ * that their hosts have joined, and the add-ons take over what is in the cluster.
+ */
+export class Recovery extends RecoveredKeys {
+    /** Whether no `pulumi up` has got to its end yet. */
+    get isPending(): boolean {
+        return !(this.names.done in this.values);
+    }
+
+    /** With another router id, the load balancers would not hear each other, and each would take the address. */
+    withRouterId(plan: ClusterPlan): ClusterPlan {
+        const { virtualIp } = plan;
+        const routerId = virtualIp?.routerId ?? this.facts.routerId;
+        return virtualIp && routerId ? { ...plan, virtualIp: { ...virtualIp, routerId } } : plan;
+    }
+
+    /** Otherwise, settings that the lost stack had not applied yet, or the rest of an upgrade, would count as done. */
+    catchingUp(runner: StepRunner): StepRunner {
+        return (name, step, opts) => {
+            const follows = typeof step.update === "string" && followsSettings.test(step.update);
+            return runner(name, follows ? { ...step, create: step.update } : step, opts);
+        };
+    }
+
+    /**
+     * Takes over the objects and releases of add-ons. An object keeps its field manager: otherwise, a later change would
+     * conflict with that of the lost stack, and a removed field would stay.
+     * Source: pulumi-kubernetes, provider/pkg/provider/provider.go, fieldManagerName; pkg/await/await.go, Creation
+     */
+    readonly takeOverAddons: pulumi.ResourceTransformation = ({ type, props, opts }) => {
+        if (type === "pulumi:providers:kubernetes") {
+            return { props: { ...props, upsertExistingObjects: "true" }, opts };
+        }
+        if (type === "kubernetes:helm.sh/v3:Release") {
+            const id = `${props.namespace}/${props.name}`;
+            return this.isPending && this.facts.releases.includes(id)
+                ? { props, opts: { ...opts, import: id } }
+                : undefined;
+        }
+        const manager = type.startsWith("kubernetes:") && this.facts.fieldManagers[nameOf(props as KubernetesObject)];
+        if (!manager) {
+            return undefined;
+        }
+        const annotations = { ...props.metadata.annotations, "pulumi.com/patchFieldManager": manager };
+        return { props: { ...props, metadata: { ...props.metadata, annotations } }, opts };
+    };
+
+    /** Keeps the facts in the state, and records that all these resources exist. */
+    record(cluster: pulumi.Resource, resources: pulumi.Input<pulumi.Resource>[]): void {
+        new pulumi.Stash(this.names.facts, { input: this.facts }, { parent: cluster });
+        new pulumi.Stash(this.names.done, { input: true }, { parent: cluster, dependsOn: resources });
+    }
+}

@@ -1,0 +1,94 @@
+import { X509Certificate } from "node:crypto";
+import * as pulumi from "@pulumi/pulumi";
+import { lastResourceOutputs } from "../pulumi/lastOutputs";
+import { nameInUrn } from "../pulumi/nameInUrn";
+
+/** What `recover --state` has found on the hosts, other than secrets. */
+export interface RecoveredFacts {
+    /** The cluster id of the lost state, if it had one. */
+    formerId?: string;
+    /** The masters, workers and members of an external etcd. */
+    hosts: string[];
+    /** The masters' certificates are valid at least until then: RFC 3339. */
+    until?: string;
+    /** VRRP's virtual router id. */
+    routerId?: number;
+    /** Managers of the fields that the lost stack has applied, by `nameOf` the object. */
+    fieldManagers: Record<string, string>;
+    /** Helm releases: "NAMESPACE/NAME". */
+    releases: string[];
+}
+
+/** PEM, by the path below /etc/kubernetes/pki. Certificates of an external etcd have the names of their resources. */
+export type RecoveredPki = Record<string, string>;
+
+/** The values of the Stashes that `recover --state` has written, by their names. */
+export type RecoveredValues = Record<string, unknown>;
+
+export const stashType = "pulumi:index:Stash";
+
+/** Names of these Stashes. They are part of URNs: never change them. */
+export const recoveredNames = (cluster: string) => ({
+    facts: `${cluster}-recovered`,
+    pki: (generation: number): string => `${cluster}-recovered-pki-${generation}`,
+    encryptionKey: (generation: number): string => `${cluster}-recovered-encryption-key-${generation}`,
+    /** Written by the first `pulumi up` that gets to its end. */
+    done: `${cluster}-recovered-done`,
+});
+
+/** Reads them from the state; undefined if the cluster was not recovered. The cluster warns if the state cannot be read. */
+export async function lastRecovered(cluster: string): Promise<RecoveredValues | undefined> {
+    const { facts } = recoveredNames(cluster);
+    const stashes = Object.entries(await lastResourceOutputs().catch(() => ({})))
+        .filter(([urn]) => urn.includes(`$${stashType}::${facts}`))
+        .map(([urn, resource]) => [nameInUrn(urn), resource?.outputs?.output]);
+    return stashes.length > 0 ? Object.fromEntries(stashes) : undefined;
+}
+
+/** The secrets of a recovered cluster. Like a key that Pulumi makes, each stays in the state for as long as it is used. */
+export class RecoveredKeys {
+    readonly facts: RecoveredFacts;
+    protected readonly names: ReturnType<typeof recoveredNames>;
+
+    constructor(
+        cluster: string,
+        protected readonly values: RecoveredValues,
+    ) {
+        this.names = recoveredNames(cluster);
+        this.facts = values[this.names.facts] as RecoveredFacts;
+    }
+
+    /** Undefined if the masters did not have this generation. */
+    pki(generation: number, cluster: pulumi.Resource): RecoveredPki | undefined {
+        return this.kept(this.names.pki(generation), cluster);
+    }
+
+    /** In base64; undefined if the masters did not have this generation. */
+    encryptionKey(generation: number, cluster: pulumi.Resource): string | undefined {
+        return this.kept(this.names.encryptionKey(generation), cluster);
+    }
+
+    private kept<Value>(name: string, parent: pulumi.Resource): Value | undefined {
+        const value = this.values[name] as Value | undefined;
+        if (value !== undefined) {
+            new pulumi.Stash(name, { input: pulumi.secret(value) }, { parent });
+        }
+        return value;
+    }
+}
+
+/** What to do about the CA of an external etcd, whose key was on no host. */
+export const lostEtcdKey =
+    "The key of etcd's CA was lost with the former state, so etcd gets no new member and no new certificate. Rotate the CAs to get a new key (docs/operations/ca-rotation.md)";
+
+/**
+ * A certificate that a CA has issued before its key was lost, with its own key: PEM.
+ * @throws RunError if there is none for these addresses
+ */
+export function issuedEarlier(files: RecoveredPki, name: string, addresses: string[]): [string, string] {
+    const certificate = files[`${name}.crt`];
+    if (!certificate || !addresses.every((address) => new X509Certificate(certificate).checkIP(address))) {
+        throw new pulumi.RunError(`${name} cannot be issued. No host was changed. ${lostEtcdKey}.`);
+    }
+    return [certificate, files[`${name}.key`]];
+}
