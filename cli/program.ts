@@ -131,8 +131,8 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
 
     onCluster(
         "recover",
-        "Brings a cluster back after the loss of etcd's quorum, of data, or of all masters",
-        "See docs/recovery.md and docs/operations/snapshots.md.",
+        "Brings a cluster back after the loss of etcd's quorum, of data, of all masters, or of Pulumi's state",
+        "See docs/recovery.md, docs/operations/snapshots.md and docs/lost-state.md.",
         1,
         () => require("./recover/main"),
     )
@@ -141,11 +141,19 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
         .addOption(
             new Option("--all-lost", "lets 'pulumi up' create the masters again").conflicts(["from", "snapshot"]),
         )
+        .addOption(
+            new Option("--state", "takes the running cluster of the stack file into this empty stack").conflicts([
+                "from",
+                "snapshot",
+                "allLost",
+                "cluster",
+            ]),
+        )
         .option("-y, --yes", "does not ask for confirmation")
         .hook("preAction", (own) => {
-            const { from, snapshot, allLost } = own.opts();
-            if (!from && snapshot === undefined && !allLost) {
-                own.error("error: --from, --snapshot or --all-lost is missing");
+            const { from, snapshot, allLost, state } = own.opts();
+            if (!from && snapshot === undefined && !allLost && !state) {
+                own.error("error: --from, --snapshot, --all-lost or --state is missing");
             }
         });
 

@@ -68,6 +68,8 @@ export const subjects: Record<string, string[]> = {
         "components/hostFiles/oidcKubeconfig.ts",
         "components/hostFiles/accessRules.ts",
     ],
+    lostState: ["cli/recover", "components/cluster/recovery.ts", "hosts/discover/ownership.sh"],
+    lostStateExternalEtcd: ["cli/recover/keysOnHosts.ts", "components/pki"],
     cluster: ["hosts/steps", "hosts/lib/load-balancer", "components/cluster", "components/nodes"],
     defragment: [...quotaCode, "hosts/lib/control-plane/higher-quota.sh"],
     defragmentExternalEtcd: [...quotaCode, "hosts/steps/maintain-etcd.sh"],

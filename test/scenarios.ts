@@ -52,6 +52,10 @@ export const scenarios: Record<string, string> = {
     secrets: "No secret is in a process, a log or the plain state. A stolen worker is revoked",
     cisProfile: "Switch `profile: cis` on and off",
     oidc: "Log in at a real issuer, with `profile: cis` and through a proxy. Stop the issuer, and remove `oidc`",
+    lostState:
+        "Recover a lost state with `profile: cis`, a virtual IP address and add-ons. Destroy the former stack, grow and upgrade",
+    lostStateExternalEtcd:
+        "Recover a lost state with external etcd and `runner: command`. Rotate the CAs, and add a member",
     adopt: "Adopt one master and a worker, grow to five masters, and remove the adopted one",
     adoptOthers: "Adopt three masters, or an earlier Kubernetes version. Interrupt an adoption, and undo it",
     adoptContainerd: "Adopt a cluster with containerd 1.7",

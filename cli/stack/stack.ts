@@ -118,8 +118,13 @@ export class Stack {
         clearInterruptedRun(["up", ...this.flags], process.env, process.cwd(), say);
     }
 
+    /** The JSON of `pulumi stack export`. Its secrets are encrypted. */
+    state(): string {
+        return this.pulumi(["stack", "export"]);
+    }
+
     changeState(edited: (state: string) => string): void {
-        this.pulumi(["stack", "import"], edited(this.pulumi(["stack", "export"])));
+        this.pulumi(["stack", "import"], edited(this.state()));
     }
 
     private clustersInState(): ClusterInState[] {
@@ -128,7 +133,7 @@ export class Stack {
         if (chosen.length === 0) {
             throw new Error(
                 all.length === 0
-                    ? `The stack ${this.name} has no cluster. Run 'pulumi up' first, or name another stack with --stack.`
+                    ? `The stack ${this.name} has no cluster. Run 'pulumi up' first, or name another stack with --stack. If its state was lost, see docs/lost-state.md.`
                     : `The stack ${this.name} has no cluster ${this.cluster}. Its clusters: ${namesOf(all)}`,
             );
         }

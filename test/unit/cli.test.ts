@@ -43,7 +43,7 @@ describe("kubeadm-ha", () => {
     for (const [line, status, words] of [
         ["recover --snapshot one --all-lost", 1, /'--all-lost' cannot be used with option '--snapshot/],
         ["recover --from m1 --all-lost", 1, /'--all-lost' cannot be used with option '--from/],
-        ["recover --yes", 1, /--from, --snapshot or --all-lost is missing/],
+        ["recover --yes", 1, /--from, --snapshot, --all-lost or --state is missing/],
         ["snapshot --test --key", 1, /'--key' cannot be used with option '--test'/],
         ["status --json --svg", 2, /'--json' cannot be used with option '--svg'/],
         ["check --jsno", 2, /Did you mean --json\?/],

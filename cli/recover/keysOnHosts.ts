@@ -1,0 +1,84 @@
+import { createPrivateKey, createPublicKey, X509Certificate } from "node:crypto";
+import { basename } from "node:path";
+import { parse } from "yaml";
+import { encryptionFile } from "../../components/hostFiles/encryptionConfiguration";
+import { type RecoveredPki, type RecoveredValues, recoveredNames } from "../../components/pki/recovered";
+import type { ClusterPlan } from "../../config/clusterPlan";
+import { type FoundCluster, generationsOf } from "./ownershipCheck";
+
+/** Reads files below /etc/kubernetes/pki on a host: contents by path. */
+export type ReadFiles = (host: string, paths: string[]) => Promise<Record<string, string>>;
+
+/**
+ * Reads the cluster's secrets, as the values of Stashes.
+ * @throws Error if a key is not that of its certificate
+ */
+export async function readKeys(
+    cluster: string,
+    plan: ClusterPlan,
+    { masters }: FoundCluster,
+    read: ReadFiles,
+): Promise<RecoveredValues> {
+    const names = recoveredNames(cluster);
+    const { topology } = plan.etcd;
+    const [{ name: first }] = masters;
+    const cas = plan.pki.external ? [] : ["ca", "front-proxy-ca", ...(topology === "stacked" ? ["etcd/ca"] : [])];
+    const pki = await read(first, [...cas.flatMap(pair), "sa.key", "sa.pub"]);
+    if (topology === "external" && !plan.pki.external) {
+        const issued = async (host: string, file: string, resource: string): Promise<void> => {
+            const files = await read(host, pair(file));
+            for (const part of ["crt", "key"]) {
+                pki[`${cluster}-${resource}.${part}`] = files[`${file}.${part}`];
+            }
+        };
+        Object.assign(pki, await read(first, ["etcd/ca.crt"]));
+        await issued(first, "apiserver-etcd-client", "pki-etcd-client");
+        for (const { name } of plan.etcdHosts) {
+            for (const file of ["server", "peer", "healthcheck-client"]) {
+                await issued(name, `etcd/${file}`, `${name}-etcd-${file}`);
+            }
+        }
+    }
+    refuseOddKeys(pki);
+    const values: RecoveredValues = { [names.pki(plan.pki.generation)]: pki };
+    const file = basename(encryptionFile);
+    // In an interrupted phase of a rotation, the masters have different keys.
+    for (const { name, answer } of masters) {
+        if (generationsOf(answer.key).some((one) => one > 0 && !(names.encryptionKey(one) in values))) {
+            for (const key of keysIn((await read(name, [file]))[file])) {
+                values[names.encryptionKey(generationsOf([key.name])[0])] = key.secret;
+            }
+        }
+    }
+    return values;
+}
+
+function pair(name: string): string[] {
+    return [`${name}.crt`, `${name}.key`];
+}
+
+function keysIn(encryptionConfiguration: string): { name: string; secret: string }[] {
+    // A message with the lines around a mistake would show a key.
+    const { providers } = parse(encryptionConfiguration, { prettyErrors: false }).resources[0];
+    return providers.flatMap(({ secretbox }: { secretbox?: { keys: object[] } }) => secretbox?.keys ?? []);
+}
+
+function refuseOddKeys(pki: RecoveredPki): void {
+    for (const file of Object.keys(pki).filter((path) => path.endsWith(".key"))) {
+        const other = file.replace(/key$/, file === "sa.key" ? "pub" : "crt");
+        if (!belongTogether(pki[file], pki[other])) {
+            throw new Error(
+                `${file} is not the key of ${other}. Put the right files into /etc/kubernetes/pki on the hosts, then run this again. The stack is still empty.`,
+            );
+        }
+    }
+}
+
+function belongTogether(key: string, other: string): boolean {
+    try {
+        const wanted = other.includes("CERTIFICATE") ? new X509Certificate(other).publicKey : createPublicKey(other);
+        return createPublicKey(createPrivateKey(key)).equals(wanted);
+    } catch {
+        return false; // not PEM
+    }
+}

@@ -1,0 +1,117 @@
+import { randomUUID } from "node:crypto";
+import { type RecoveredFacts, type RecoveredValues, recoveredNames, stashType } from "../../components/pki/recovered";
+import { clusterType, foundingType } from "../../components/pulumi/clusterTypes";
+import { nameInUrn } from "../../components/pulumi/nameInUrn";
+import { dependencies } from "../../package.json";
+
+/** The fields that are read or written here of a resource in the JSON of `pulumi stack export`. */
+interface Resource {
+    urn: string;
+    type: string;
+    custom: boolean;
+    id?: string;
+    parent?: string;
+    provider?: string;
+    inputs?: Record<string, unknown>;
+    outputs?: Record<string, unknown>;
+}
+
+interface Exported {
+    deployment: { resources?: Resource[]; secrets_providers?: unknown };
+}
+
+const stackType = "pulumi:pulumi:Stack";
+const idType = "random:index/randomUuid:RandomUuid";
+
+export interface NewState {
+    project: string;
+    /** Name of the stack, and of its cluster. */
+    stack: string;
+    id: string;
+    /** The stack's outputs, from which the program takes the settings that a cluster keeps. */
+    outputs: Record<string, unknown>;
+    facts: RecoveredFacts;
+    secrets: RecoveredValues;
+}
+
+/**
+ * Checks that a state is empty, or that of a recovered cluster.
+ * @param exported JSON of `pulumi stack export`
+ * @returns the new and the former cluster id of a recovered cluster
+ * @throws Error otherwise, or if the state could not have secrets
+ */
+export function earlierRecovery(exported: string, stack: string): { id: string; formerId?: string } | undefined {
+    const { resources = [], secrets_providers: encryption } = (JSON.parse(exported) as Exported).deployment;
+    const facts = resources.find(({ type, urn }) => type === stashType && nameInUrn(urn).endsWith("-recovered"));
+    const id = resources.find(({ type }) => type === idType)?.id;
+    if (facts && id) {
+        return { id, formerId: (facts.outputs?.output as RecoveredFacts | undefined)?.formerId };
+    }
+    const newStack = `run 'pulumi stack rm --force --preserve-config ${stack}' and 'pulumi stack init ${stack}'`;
+    if (resources.some(({ type }) => type !== stackType && !type.startsWith("pulumi:providers:"))) {
+        throw new Error(
+            `The state of the stack ${stack} is not empty. Nothing was changed.\nIf it has only what a refused 'pulumi up' has left, or if it is damaged: keep a copy ('pulumi stack export'), ${newStack}, then run this again. Do not run 'pulumi destroy'.`,
+        );
+    }
+    if (!encryption) {
+        throw new Error(
+            `The state of the stack ${stack} names no secrets provider, so it cannot encrypt the keys. Nothing was changed.\nWith a current Pulumi CLI, ${newStack}, then run this again.`,
+        );
+    }
+    return undefined;
+}
+
+/**
+ * Returns a state with the cluster's id and secrets, from which `pulumi up` creates all other resources. The resources
+ * have the form in which the engine writes them (test/fixtures). `pulumi stack import` encrypts the secrets.
+ * @param exported JSON of `pulumi stack export`, of an empty stack
+ */
+export function recoveredState(exported: string, { project, stack, id, outputs, facts, secrets }: NewState): string {
+    const urn = (types: string[], name: string): string =>
+        `urn:pulumi:${stack}::${project}::${types.join("$")}::${name}`;
+    const component = (types: string[], name: string, parent?: Resource): Resource => ({
+        urn: urn(types, name),
+        type: types[types.length - 1],
+        custom: false,
+        parent: parent?.urn,
+    });
+    const custom = (types: string[], name: string, parent?: Resource, provider?: Resource): Resource => ({
+        ...component(types, name, parent),
+        custom: true,
+        id: randomUUID(),
+        provider: provider && `${provider.urn}::${provider.id}`,
+    });
+    const root = { ...component([stackType], `${project}-${stack}`), outputs };
+    const builtIn = custom(["pulumi:providers:pulumi"], "default");
+    const version = { version: dependencies["@pulumi/random"] };
+    const random = {
+        ...custom(["pulumi:providers:random"], `default_${version.version.replaceAll(".", "_")}`),
+        inputs: version,
+        outputs: version,
+    };
+    const cluster = component([clusterType], stack, root);
+    const founding = component([clusterType, foundingType], `${stack}-first-master`, cluster);
+    const uuid = custom([clusterType, foundingType, idType], `${stack}-id`, founding, random);
+    const stash = (name: string, input: unknown): Resource => ({
+        ...custom([clusterType, stashType], name, cluster, builtIn),
+        inputs: { input },
+        outputs: { input, output: input },
+    });
+    const state = JSON.parse(exported) as Exported;
+    state.deployment.resources = [
+        root,
+        builtIn,
+        random,
+        cluster,
+        founding,
+        { ...uuid, id, outputs: { id, result: id } },
+        stash(recoveredNames(stack).facts, facts),
+        ...Object.entries(secrets).map(([name, value]) => stash(name, asSecret(value))),
+    ];
+    return JSON.stringify(state);
+}
+
+/** Source: Pulumi's sdk/go/common/apitype/core.go, SecretV1 */
+function asSecret(value: unknown): object {
+    return { "4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270", plaintext: JSON.stringify(value) };
+}
