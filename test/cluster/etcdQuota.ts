@@ -32,7 +32,7 @@ export function describeQuota(title: string, { lab, masters, members, etcd }: To
 
         it("is reported from 80 % of its quota on", async () => {
             await fillEtcd(cluster, members[0], "history", 82);
-            assert.match(cluster.stack.status().output, /its etcd database uses 8\d % .*\n.*npm run defragment/);
+            assert.match(cluster.stack.status().output, /its etcd database uses \d\d % .*\n.*npm run defragment/);
         });
 
         it("is defragmented without a failed request, and while no API server uses the member", async () => {

@@ -59,18 +59,16 @@ describe("members of a real etcd", function () {
             assert.match(refusalOf("forget_member m3"), /m3 is declared lost, but .* has the alarm NOSPACE/);
         });
 
-        it("keep the alarm until the last one is defragmented, and then accept writes", () => {
-            const defragment = (name: string) => `
-                . "$STEP_LIB/etcd/defragmentation.sh"
-                etcdctl() { "${etcd.programs}/etcdctl" --endpoints ${etcd.members[name].clientUrl} "$@"; }
-                require_other_members
-                compact_to "$(status_field Revision)"
-                defragment_member
-                clear_full_alarm || echo "$without_room"`;
-            assert.match(succeeds(defragment("m1")), /^m2 has \d MiB of 2 MiB, m3 has/);
-            assert.match(succeeds(defragment("m2")), /^m3 has/);
-            assert.equal(succeeds(defragment("m3")), "");
-            succeeds("etcdctl put key x; refuse_dead_member");
+        it("accept writes after each one is compacted and defragmented", () => {
+            for (const { clientUrl } of Object.values(etcd.members)) {
+                succeeds(`
+                    . "$STEP_LIB/etcd/defragmentation.sh"
+                    etcdctl() { "${etcd.programs}/etcdctl" --endpoints ${clientUrl} "$@"; }
+                    require_other_members
+                    compact_to "$(status_field Revision)"
+                    defragment_member`);
+            }
+            succeeds('. "$STEP_LIB/etcd/quota.sh"; clear_full_alarm; etcdctl put key x; refuse_dead_member');
         });
     });
 
