@@ -38,6 +38,15 @@ const quotaCode = [
     "hosts/steps/defragment.sh",
 ];
 
+const maintenanceCode = [
+    "hosts/lib/maintenance",
+    "hosts/lib/load-balancer",
+    "hosts/lib/packages",
+    "hosts/steps/patch.sh",
+    "hosts/steps/resume.sh",
+    "components/cluster/maintenanceRound.ts",
+];
+
 const networkAddonCode = [
     "test/cluster/networkPolicies.ts",
     "hosts/lib/node/network-addons.sh",
@@ -92,6 +101,8 @@ export const subjects: Record<string, string[]> = {
     leadership: ["hosts/lib/etcd/leadership.sh"],
     leaving: ["hosts/steps/leave.sh", "hosts/lib/etcd", "components/nodes"],
     loadBalancersOnMasters: ["hosts/lib/load-balancer", "components/loadBalancer"],
+    maintenance: maintenanceCode,
+    maintenanceWithCommands: maintenanceCode,
     mistakes: ["hosts/step", "hosts/lib/core", "hosts/lib/node/retained-data.sh", "components/ssh"],
     newestVersion: [...upgradeCode, "hosts/steps/found.sh", "hosts/steps/join.sh"],
     oldVersions: [...upgradeCode, "hosts/lib/adoption", "hosts/lib/etcd"],

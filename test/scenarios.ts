@@ -41,6 +41,9 @@ export const scenarios: Record<string, string> = {
     externalEtcdChanges: "Change a cluster with external etcd, and use your own etcd",
     virtualIp: "Two load balancers: power cuts, a dead nginx or keepalived, blocked VRRP, replacement",
     loadBalancersOnMasters: "Load balancers on the masters: an upgrade, a power cut, a leaving and a lost master",
+    maintenance: "Patch and reboot three masters, two workers and two load balancers, with an interruption",
+    maintenanceWithCommands:
+        "The same with `runner: command`, load balancers on the masters, an external etcd with dnf, and a host that returns too late",
     ownLoadBalancer: "HAProxy with the example's configuration",
     endpoint: "Change the endpoint to a virtual IP address and to a DNS name, with interruptions",
     certificates: "Renew certificates, also after they have expired on all hosts",

@@ -38,7 +38,7 @@ function title(part: Part): string {
         "is lost": " is marked lost: another host removes it from the cluster, and nothing runs on it",
         "was removed": " was removed earlier: only its state is deleted, and nothing runs",
         "is replaced": " has a replaced step, which its host repeats or refuses",
-        stays: change(part),
+        stays: [change(part), turnInRound(part)].filter(Boolean).join(" and"),
     }[nodeFate(part)];
     return `**${part.node}** (${roles[part.type ?? ""]})${fate}`;
 }
@@ -51,6 +51,14 @@ function change(part: Part): string {
     }
     const differs = ofKinds(part, ["node"]).some(({ changed }) => changed.includes("command"));
     return differs ? " gets new settings (rolling update)" : "";
+}
+
+/** The generation is in the step's command. A plan does not tell whether the host has had it already. */
+function turnInRound(part: Part): string {
+    const hasTurn = ofKinds(part, ["patch"]).some(
+        ({ operation, changed }) => operation === "create" || changed.includes("command"),
+    );
+    return hasTurn ? " may be patched and rebooted (maintenance)" : "";
 }
 
 function changeOfPki(part: Part): string {

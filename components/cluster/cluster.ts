@@ -42,6 +42,7 @@ import { followRename } from "../pulumi/followRename";
 import { hideFields } from "../pulumi/hideFields";
 import { secretIfAny } from "../pulumi/keepSecret";
 import { allowLateHandlers } from "../pulumi/lateRejections";
+import { resolved } from "../pulumi/resolved";
 import { correctSdkFrames } from "../pulumi/sdkFrames";
 import { commandRunner } from "../ssh/commandRunner";
 import { SshAccess } from "../ssh/sshAccess";
@@ -52,10 +53,12 @@ import { guardDeletion } from "./deletionGuard";
 import { encryptAgain } from "./encryptionRollout";
 import { FirstMaster } from "./firstMaster";
 import { knownAddresses, type LateClusterArgs } from "./lateAddresses";
+import { maintainHosts } from "./maintenanceRound";
 import { reportProgress } from "./progress";
 import { Recovery } from "./recovery";
 import { chooseRunner, commandRunnerWarnings } from "./runnerChoice";
 import { checkState } from "./stateCheck";
+import { reportsInState } from "./stepsInState";
 import { batchSize, upgradeOrder } from "./upgradeOrder";
 
 // On loading, because a program may fail before it constructs a cluster.
@@ -312,6 +315,14 @@ export class KubeadmCluster extends pulumi.ComponentResource {
             child,
         );
         recovery?.record(this, [...resources, ...this.addons.podNetwork]);
+        if (plan.maintenance) {
+            const components = [...masters, ...workers, ...loadBalancers.all, ...(etcd?.members ?? [])];
+            const reports = checked.then(async ({ state }) =>
+                reportsInState(state, name, await resolved(init.id.result)),
+            );
+            const after = [...resources, ...this.addons.podNetwork];
+            maintainHosts({ ...context, maintenance: plan.maintenance, components, reports, after }, this);
+        }
         const guarded = [...resources, ...this.addons.podNetwork];
         guardDeletion({ ...context, on: on.host, resources: guarded, protect: plan.protect }, child);
         // Settings that the masters have refused must not become the ones that later runs insist on.

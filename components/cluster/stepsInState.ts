@@ -17,6 +17,12 @@ export function stepsInState(state: ResourceOutputs, cluster: string, id: string
         .map(({ type, name }) => ({ type, name }));
 }
 
+/** The stdout of its steps, by their names. */
+export function reportsInState(state: ResourceOutputs, cluster: string, id: string | undefined): Map<string, string> {
+    const steps = resourcesInState(state, cluster, id).filter(({ type }) => stepTypes.includes(type));
+    return new Map(steps.map(({ name, outputs }) => [name, String(outputs?.stdout ?? "")]));
+}
+
 /** The objects or the release of its pod network. */
 export function networkInState(state: ResourceOutputs, cluster: string, id: string | undefined): NetworkPart[] {
     const network = /^addons-network(-|$)/;

@@ -48,10 +48,12 @@ export function isInitialized(steps: StepInState[]): boolean {
 }
 
 function sentence(hosts: string[], singular: string, plural: string): string[] {
-    const more = hosts.length > named ? ` and ${hosts.length - named} more` : "";
-    return hosts.length === 0
-        ? []
-        : [`${hosts.slice(0, named).join(", ")}${more} ${hosts.length === 1 ? singular : plural}.`];
+    return hosts.length === 0 ? [] : [`${someNames(hosts)} ${hosts.length === 1 ? singular : plural}.`];
+}
+
+/** Names the first hosts, and counts the others. */
+export function someNames(hosts: string[]): string {
+    return `${hosts.slice(0, named).join(", ")}${hosts.length > named ? ` and ${hosts.length - named} more` : ""}`;
 }
 
 function counted(hosts: unknown[], role: string): string {

@@ -6,6 +6,7 @@ import { type DeliveredFile, listFile } from "../hostFiles/delivery";
 import { etcdKubeletConfiguration, etcdMemberConfiguration } from "../hostFiles/etcdConfiguration";
 import { lostMembers, memberEndpoint } from "../hostFiles/etcdEndpoints";
 import { etcdMemberSettings, proxySettings } from "../hostFiles/hostSettings";
+import { withGeneration } from "../hostFiles/maintenanceSettings";
 import { packagesDigest } from "../hostFiles/packagesDigest";
 import { shortDigest } from "../hostFiles/shortDigest";
 import { byName } from "../nodes/byName";
@@ -103,7 +104,8 @@ export class EtcdMember extends pulumi.ComponentResource {
         const file = { ...listFile("etcd-peers", endpoints), path: "/var/lib/kubeadm-ha/etcd-peers" };
         const { host, pki } = this.args;
         const files = pki.clusterFile.apply((clusterFile) => [clusterFile, file]);
-        const joined = this.host.stepOnce(this.host.resourceName("join-etcd"), "join-etcd", files, {
+        const step = withGeneration("join-etcd", this.args.plan);
+        const joined = this.host.stepOnce(this.host.resourceName("join-etcd"), step, files, {
             parent: this,
             dependsOn: after,
             joins: true,

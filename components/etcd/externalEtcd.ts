@@ -23,8 +23,8 @@ export interface ExternalEtcdArgs extends ClusterContext {
 export class ExternalEtcd extends pulumi.ComponentResource {
     /** The joins of all members. */
     readonly ready: HostStep[];
+    readonly members: EtcdMember[];
 
-    private readonly members: EtcdMember[];
     private readonly joined: Rollout<EtcdMember>;
 
     constructor(

@@ -5,6 +5,7 @@ import type { DeliveredFile } from "../hostFiles/delivery";
 import { hostSettings } from "../hostFiles/hostSettings";
 import { roster } from "../hostFiles/inventory";
 import { keepalivedConfiguration } from "../hostFiles/keepalivedConfiguration";
+import { withGeneration } from "../hostFiles/maintenanceSettings";
 import { type BackEnd, nginxConfiguration } from "../hostFiles/nginxConfiguration";
 import type { ClusterContext } from "../nodes/clusterContext";
 import type { JoiningMaster } from "../nodes/joiningMaster";
@@ -34,8 +35,8 @@ export class LoadBalancer extends pulumi.ComponentResource {
     /** Afterwards the host is this cluster's load balancer, and forwards to the master that initializes. */
     readonly ready: HostStep;
     readonly config: LoadBalancerConfig;
+    readonly host: Host;
 
-    private readonly host: Host;
     private readonly installed: HostStep;
 
     constructor(
@@ -58,7 +59,12 @@ export class LoadBalancer extends pulumi.ComponentResource {
         this.host.hold("remove-load-balancer", { parent: this, dependsOn: this.installed });
         const firstFiles = args.first.apply((backEnd) => [this.nginxFile([backEnd])]);
         // Follows the record of the master that initializes. Once masters have joined, the host ignores this step.
-        const firstBackEnd = this.host.step("first-back-end", firstFiles, { parent: this, dependsOn: this.installed });
+        const firstBackEnd = this.host.stepNamed(
+            this.host.resourceName("first-back-end"),
+            withGeneration("first-back-end", plan),
+            this.host.withRepairs(firstFiles),
+            { parent: this, dependsOn: this.installed },
+        );
         this.ready = this.host.step("departures", this.departureFiles(pki), {
             parent: this,
             dependsOn: firstBackEnd,

@@ -6,6 +6,7 @@ import { drainSettings } from "../hostFiles/drainSettings";
 import { hostSettings, proxySettings } from "../hostFiles/hostSettings";
 import { discoveryKubeconfigPath, upgradeConfiguration } from "../hostFiles/kubeadmConfiguration";
 import { maintain } from "../hostFiles/maintainCommand";
+import { withGeneration } from "../hostFiles/maintenanceSettings";
 import { packagesDigest } from "../hostFiles/packagesDigest";
 import { patchFiles } from "../hostFiles/patches";
 import { shortDigest } from "../hostFiles/shortDigest";
@@ -189,7 +190,8 @@ export abstract class ClusterNode extends NodeComponent {
                 ...joinFiles,
                 ...serving,
             ]);
-        const joined = this.host.stepOnce(this.host.resourceName("join"), "join", pulumi.secret(files), {
+        const step = withGeneration("join", this.args.plan);
+        const joined = this.host.stepOnce(this.host.resourceName("join"), step, pulumi.secret(files), {
             ...this.optionsOf("join"),
             dependsOn: [this.prepared, ...after],
             joins: true,
@@ -210,7 +212,7 @@ export abstract class ClusterNode extends NodeComponent {
     }
 
     /** Adds the step's identity and the settings for draining to these files. */
-    private withIdentity(files: pulumi.Input<DeliveredFile[]> = []): pulumi.Output<DeliveredFile[]> {
+    withIdentity(files: pulumi.Input<DeliveredFile[]> = []): pulumi.Output<DeliveredFile[]> {
         const { drain } = this.args.plan;
         return pulumi
             .all([this.kind.actsAs, files])

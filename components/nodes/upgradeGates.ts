@@ -10,9 +10,16 @@ import type { HostStep } from "../ssh/hostStep";
 /** Without comments, because the engine prints the command if it fails. */
 const script = withoutComments(readFileSync(join(__dirname, "upgradeGate.sh"), "utf8"));
 
+/** What a command runs for. upgradeGate.sh describes the variables. */
+interface Occasion {
+    name: "upgrade" | "maintenance";
+    variables: Record<string, pulumi.Output<string>>;
+}
+
 /**
  * The user's commands `upgrade.before` and `upgrade.after`. They run on this machine, `before` once when the first node
- * is about to be upgraded, and `after` after each upgraded node. If one fails, no other node is upgraded.
+ * is about to be upgraded, and `after` after each upgraded node. If one fails, no other node is upgraded. They run in
+ * a round of maintenance, too.
  */
 export class UpgradeGates {
     private readonly passed = new Map<pulumi.Resource, pulumi.Resource>();
@@ -28,7 +35,7 @@ export class UpgradeGates {
     /** Runs `before` after the masters have staged the new version. */
     before(staged: HostStep[]): void {
         const reports = pulumi.all(staged.map(({ stdout }) => stdout)).apply((outputs) => outputs.join("\n"));
-        const gate = this.gate("before", this.plan.upgrade.before, reports, { dependsOn: staged });
+        const gate = this.gate("before", this.plan.upgrade.before, this.upgradeIn(reports), { dependsOn: staged });
         if (gate) {
             for (const command of staged) {
                 this.passed.set(command, gate);
@@ -38,10 +45,21 @@ export class UpgradeGates {
 
     /** Runs `after` after a node's step `maintain`. */
     after(node: string, maintained: HostStep): void {
-        const gate = this.gate(`after-${node}`, this.plan.upgrade.after, maintained.stdout, { dependsOn: maintained });
-        if (gate) {
-            this.passed.set(maintained, gate);
-        }
+        this.gateAfter(node, maintained, this.upgradeIn(maintained.stdout));
+    }
+
+    /** Runs `before` once for each generation of `maintenance`. Returns its resource, if there is one. */
+    beforeMaintenance(
+        generation: pulumi.Output<number>,
+        dependsOn: pulumi.Input<pulumi.Resource>[],
+    ): pulumi.Resource[] {
+        const gate = this.gate("before", this.plan.upgrade.before, this.round(generation), { dependsOn });
+        return gate ? [gate] : [];
+    }
+
+    /** Runs `after` once for each generation in which a node is patched. */
+    afterMaintenance(node: string, generation: pulumi.Output<number>, resumed: HostStep): void {
+        this.gateAfter(node, resumed, this.round(generation));
     }
 
     /** Adds the gates behind these steps, for a step that must wait for both. */
@@ -50,28 +68,48 @@ export class UpgradeGates {
     }
 
     /** @param reports output of steps; a node that is upgraded reports "from=VERSION" */
+    private upgradeIn(reports: pulumi.Output<string>): Occasion {
+        const upgrade = reports.apply((text) => {
+            const from = /^from=(\S+)$/m.exec(text ?? "")?.[1];
+            return from ? `${from} ${this.plan.kubernetesVersion}` : "";
+        });
+        return { name: "upgrade", variables: { UPGRADE: upgrade } };
+    }
+
+    /** @param generation 0 if there was no round yet */
+    private round(generation: pulumi.Output<number>): Occasion {
+        const { kubernetesVersion } = this.plan;
+        const upgrade = generation.apply((known) => (known ? `${kubernetesVersion} ${kubernetesVersion}` : ""));
+        return {
+            name: "maintenance",
+            variables: { UPGRADE: upgrade, MAINTENANCE_GENERATION: generation.apply(String) },
+        };
+    }
+
+    private gateAfter(node: string, step: HostStep, occasion: Occasion): void {
+        const gate = this.gate(`after-${node}`, this.plan.upgrade.after, occasion, { dependsOn: step });
+        if (gate) {
+            this.passed.set(step, gate);
+        }
+    }
+
     private gate(
         name: string,
         command: string | undefined,
-        reports: pulumi.Output<string>,
+        occasion: Occasion,
         opts: pulumi.CustomResourceOptions,
     ): local.Command | undefined {
-        const { kubernetesVersion } = this.plan;
-        const upgrade = reports.apply((text) => {
-            const from = /^from=(\S+)$/m.exec(text ?? "")?.[1];
-            return from ? `${from} ${kubernetesVersion}` : "";
-        });
         return command === undefined
             ? undefined
             : new local.Command(
-                  `${this.cluster}-upgrade-${name}`,
+                  `${this.cluster}-${occasion.name}-${name}`,
                   {
                       create: script,
                       update: script,
                       environment: {
                           ...withSecretsMarked({ GATE: command }),
                           NODE: name.replace(/^(after-|before$)/, ""),
-                          UPGRADE: upgrade,
+                          ...occasion.variables,
                       },
                       stdin: this.kubeconfig,
                   },

@@ -11,6 +11,8 @@ export const kinds = {
     ofLoadBalancer: ["install-load-balancer", "first-back-end", "departures", "back-ends"],
     /** These have an address in their name, too: "peer-192.0.2.8-hold". */
     ofAddress: ["peer", "peer-hold", "virtual-ip", "virtual-ip-hold"],
+    /** A host's turn in a round of `maintenance.generation`. */
+    ofMaintenance: ["patch", "resume"],
     others: ["prepare", "stage", "check-join", "check-etcd", "maintain-etcd", "revoke-again", "inspect", "state"],
 } as const;
 

@@ -3,6 +3,7 @@ import { type DeliveredFile, listFile, stepInput } from "../hostFiles/delivery";
 import { secretIfAny, withSecretsMarked } from "../pulumi/keepSecret";
 import { nameInUrn } from "../pulumi/nameInUrn";
 import { resourceName } from "../pulumi/resourceNames";
+import type { ConnectionArgs } from "./connection";
 import { allScripts, hostScripts, runStep, unpackAndRun } from "./hostScripts";
 import type { HostStep, HostStepArgs } from "./hostStep";
 import type { SshAccess } from "./sshAccess";
@@ -74,6 +75,23 @@ export class Host {
     ) {
         this.runner = args.runner ?? pluginRunner;
         this.elevation = args.access.elevation(name);
+    }
+
+    /** The same host, for steps that try to log in for at least this long. */
+    awaitedFor(seconds: number): Host {
+        const { access } = this.args;
+        // Both runners pause 5 s between two attempts, but less after the first ten.
+        const dialErrorLimit = 10 + Math.ceil(seconds / 5);
+        // The bastion may be the host that reboots.
+        const patient = ({ proxy, ...to }: ConnectionArgs): ConnectionArgs => ({
+            ...to,
+            dialErrorLimit,
+            ...(proxy && { proxy: patient(proxy as ConnectionArgs) }),
+        });
+        return new Host(this.name, {
+            ...this.args,
+            access: { connection: (name) => patient(access.connection(name)), elevation: () => this.elevation },
+        });
     }
 
     /** Runs the first step on a host, and delivers the scripts for all later steps. */

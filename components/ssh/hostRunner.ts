@@ -132,8 +132,8 @@ export class HostRunner {
                     });
                 }
                 listener.retries?.(`${host} is not reached yet (attempt ${failures} of ${limit + 1}): ${reason}`);
-                // As long as for connections that fail, but with fewer attempts.
-                const rest = isRefused ? limit * 1_000 : pause;
+                // As long as for connections that fail, but with fewer attempts. A boot refuses logins only briefly.
+                const rest = isRefused ? Math.min(limit, 30) * 1_000 : pause;
                 await sleep(rest, undefined, { signal }).catch(() => {});
             }
         }

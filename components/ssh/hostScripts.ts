@@ -18,9 +18,11 @@ const workerSteps = [
     "join",
     "leave",
     "maintain",
+    "patch",
     "prepare",
     "release",
     "reset",
+    "resume",
     "uncordon",
     "undo-reset",
 ];

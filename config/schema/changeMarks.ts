@@ -27,6 +27,7 @@ const marked: Record<ChangeMark, string[]> = {
         ...below(["addons[]"], "name", "chart", "repository", "version", "namespace", "values", "manifest"),
         "drain",
         "upgrade",
+        "maintenance",
         "certificates",
         ...below(["pki"], "generation", "rotate", "administrator", "revoked", "external.sign"),
         ...below(["encryption"], "generation", "rotate"),

@@ -9,6 +9,7 @@ import { hostSystemFields } from "./hostSystem";
 import { kubeadm, kubeadmOfHost } from "./kubeadm";
 import { newestMinor, oldestMinor } from "./kubernetesVersions";
 import { loadBalancer, loadBalancerOfSeveral, virtualIp } from "./loadBalancer";
+import { maintenance } from "./maintenance";
 import { network } from "./network";
 import { oidcIssuer } from "./oidc";
 import { packages } from "./packages";
@@ -242,6 +243,10 @@ export const clusterConfig = z.strictObject({
         .meta({ examples: ["external"] }),
     drain: drain.prefault({}).describe("How nodes are drained."),
     upgrade: upgrade.prefault({}).describe("How nodes are upgraded to a new `kubernetesVersion`."),
+    maintenance: maintenance
+        .optional()
+        .describe("Patches of the hosts' operating system, and reboots. They follow `drain` and `upgrade`, too.")
+        .meta({ examples: [{ generation: 1 }] }),
     certificates: certificates.prefault({}).describe("Renewal of the masters' certificates."),
     pki: pki.prefault({}).describe("The CAs and the key that signs service-account tokens, and their rotation."),
     encryption: z

@@ -1,9 +1,10 @@
-# first-back-end: makes the load balancer forward to the master that initializes the cluster, before any master has
-# joined. Once masters have joined, their backends stay unchanged.
+# first-back-end [GENERATION]: makes the load balancer forward to the master that initializes the cluster, before any master
+# has joined. Once masters have joined, their backends stay unchanged.
 set -euo pipefail
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/load-balancer/nginx.sh"
+. "$STEP_LIB/maintenance/markers.sh"
 
 # Keeps the current backends first, because they answer and may be the cluster. nginx uses the new one only if they are
 # down, for example after that master was reset.
@@ -30,4 +31,5 @@ if leads_to_joined_masters; then
 fi
 if leads_to_api_server; then put_behind_present; fi
 use_nginx_conf
+skip_round "$@"
 say "forwards to $(back_ends_of "$nginx_conf" | paste -sd ' ')"

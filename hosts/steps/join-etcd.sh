@@ -1,4 +1,4 @@
-# join-etcd: adds this host to the external etcd, first as a learner. It votes when it has caught up.
+# join-etcd [GENERATION]: adds this host to the external etcd, first as a learner. It votes when it has caught up.
 # Source: https://etcd.io/docs/latest/op-guide/runtime-configuration/
 set -euo pipefail
 . "$STEP_LIB/core/receive.sh"
@@ -10,6 +10,7 @@ set -euo pipefail
 . "$STEP_LIB/node/foreign-files.sh"
 . "$STEP_LIB/node/identity.sh"
 . /etc/kubeadm-ha/host.conf
+. "$STEP_LIB/maintenance/markers.sh"
 
 # Prints the version of etcd that kubeadm will run here.
 own_version() { kubeadm config images list --config /etc/kubeadm-ha/etcd.yaml 2>>"$STEP_LOG" | sed -n 's/.*\/etcd:v\?\([0-9.]*\).*/\1/p'; }
@@ -25,6 +26,7 @@ receive_file
 decide
 if [ "$action" = keep ]; then
   wait_for_member 120 "etcd is healthy"
+  skip_round "$@"
   say "is a member of etcd already"
   exit 0
 fi
@@ -48,5 +50,6 @@ etcd_endpoints=https://127.0.0.1:2379
 wait_for_member 60 "etcd is healthy"
 restrict_files
 mark_joined
+skip_round "$@"
 rm -f "$peers_file"
 say "is a member of etcd"

@@ -1,4 +1,4 @@
-# join: makes this host a node of the cluster. On a master, prints to stdout when its first certificate expires.
+# join [GENERATION]: makes this host a node of the cluster. On a master, prints to stdout when its first certificate expires.
 # Source: https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-join/ (discovery by file)
 set -euo pipefail
 . "$STEP_LIB/certificates/serving-certificate.sh"
@@ -11,6 +11,7 @@ set -euo pipefail
 . "$STEP_LIB/node/kubectl.sh"
 . "$STEP_LIB/node/node.sh"
 . /etc/kubeadm-ha/host.conf
+. "$STEP_LIB/maintenance/markers.sh"
 if [ "$ROLE" != worker ]; then
   . "$STEP_LIB/adoption/adoption.sh"
   . "$STEP_LIB/certificates/renewal.sh"
@@ -104,6 +105,7 @@ if [ "$action" = keep ] || [ "$action" = register ]; then
   bring_back_api_server # of a `leave` that was killed
   verify
   uncordon_after_leave
+  skip_round "$@"
   say "is a node already"
   exit 0
 fi
@@ -111,6 +113,7 @@ if [ "$action" = adopt ]; then
   if [ "$ROLE" = master ]; then take_over_further_master; else lead_worker_to_endpoint; fi
   verify
   mark_joined
+  skip_round "$@"
   say "is adopted as a $ROLE"
   exit 0
 fi
@@ -156,4 +159,5 @@ verify
 wait_until 120 "kubelet has registered the Node" is_registered
 restrict_files
 mark_joined
+skip_round "$@"
 say "is a $ROLE of the cluster"

@@ -13,7 +13,7 @@ for service in kubeadm-ha-health-check kubeadm-ha-virtual-ip kubeadm-ha-load-bal
 done
 rm -f /etc/needrestart/conf.d/kubeadm-ha.conf /etc/kubeadm-ha/{nginx,keepalived}.conf /run/kubeadm-ha-load-balancer.conf /run/kubeadm-ha/reload-due /var/lib/kubeadm-ha/roster /var/lib/kubeadm-ha/roster.ca
 run systemctl daemon-reload
-rm -rf /var/lib/kubeadm-ha/serves-joined-masters /etc/kubeadm-ha/virtual-ip-peers
+rm -rf /var/lib/kubeadm-ha/{serves-joined-masters,{,last-}maintenance-of-load-balancer} /etc/kubeadm-ha/virtual-ip-peers
 close_firewall load-balancer
 drop_holds
 drop_cluster_id

@@ -41,7 +41,7 @@ role_of_step() {
   case $1 in
     install-load-balancer | first-back-end | departures | back-ends | remove-load-balancer) echo load-balancer ;;
     virtual-ip | leave-virtual-ip | add-peer | remove-peer) echo load-balancer ;;
-    survey) if grep -qsxF "${CLUSTER_ID:-}" "$cluster_id_folder/load-balancer"; then echo load-balancer; else echo node; fi ;; # it runs on both
+    survey | patch | resume) if grep -qsxF "${CLUSTER_ID:-}" "$cluster_id_folder/load-balancer"; then echo load-balancer; else echo node; fi ;; # they run on both
     *) echo node ;;
   esac
 }

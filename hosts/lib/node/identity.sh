@@ -120,7 +120,7 @@ attempt_cut_off() { [ -e "$attempt_marker" ] && ! attempt_finished; }
 # too: they hold the Secrets of a cluster that this host no longer belongs to.
 remove_markers() {
   local folder=/var/lib/kubeadm-ha
-  rm -rf "$before_change" "$joined_marker" "$attempt_marker" "$removed_member_marker" "$ended_api_server" "$folder"/{previous-server,upgrade,upgrade.first,last-upgrade,containerd-upgrade,containerd-config-found,rotation,expired,restoring,kept-settings,kept-settings.new,snapshots,etcd-peers,drained,cordoned-to-leave,coredns-patch.json} "$folder"/etcd-before-recovery-*
+  rm -rf "$before_change" "$joined_marker" "$attempt_marker" "$removed_member_marker" "$ended_api_server" "$folder"/{previous-server,upgrade,upgrade.first,last-upgrade,maintenance,last-maintenance,containerd-upgrade,containerd-config-found,rotation,expired,restoring,kept-settings,kept-settings.new,snapshots,etcd-peers,drained,cordoned-to-leave,coredns-patch.json} "$folder"/etcd-before-recovery-*
 }
 
 # All users may see that the marker exists: components/ssh/host.ts checks it without root.

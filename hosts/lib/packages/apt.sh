@@ -42,6 +42,53 @@ refresh_package_lists() { apt_update --quiet; }
 
 install_distribution_packages() { apt_install --no-install-recommends "$@"; }
 
+download_upgrades() {
+  local planned
+  mend_dpkg
+  apt_update -o APT::Update::Error-Mode=any || die "apt-get update failed, so the patches of this host are not known" \
+    "repair or remove the package source that the lines above name, then run 'pulumi up' again"
+  pin_packages "$@"
+  planned=$(apt_upgrade --simulate 2>>"$STEP_LOG") || die "apt-get cannot upgrade the packages of this host"
+  upgrades=$(grep -c '^Inst ' <<<"$planned") || return 0
+  run apt_upgrade --download-only || die "apt-get could not download the upgrades"
+}
+
+install_upgrades() {
+  pin_packages "$@"
+  run apt_upgrade || die "apt-get could not upgrade the packages"
+}
+
+# Unlike a hold, these pins end with the step, also if that is killed. The first pin of a version counts, and apt reads this file
+# before preferences.d. Source: apt_preferences(5)
+readonly upgrade_pins=/run/kubeadm-ha/apt-preferences
+
+pin_packages() {
+  {
+    [ $# = 0 ] || printf 'Package: %s\nPin: version *\nPin-Priority: -1\n\n' "$*"
+    [ ! -e /etc/apt/preferences ] || cat /etc/apt/preferences
+  } >"$upgrade_pins"
+}
+
+# A new kernel is a new package. Nothing is removed. needrestart would restart containerd and kubelet.
+# Source: apt-get(8); needrestart(1), ENVIRONMENT; ucf(1)
+apt_upgrade() {
+  NEEDRESTART_SUSPEND=1 UCF_FORCE_CONFFOLD=1 APT_LISTCHANGES_FRONTEND=none with_proxy apt-get upgrade --yes --with-new-pkgs \
+    -o Dir::Etc::Preferences="$upgrade_pins" -o DPkg::Lock::Timeout=600 -o Dpkg::Options::=--force-confold "$@" </dev/null
+}
+
+# On Debian, a new kernel writes reboot-required only if unattended-upgrades is installed. So this also looks for packages that dpkg
+# has unpacked since the boot, as dnf.sh does.
+reboot_reasons() {
+  local names
+  names=$({
+    cat /run/reboot-required.pkgs || true
+    find /var/lib/dpkg/info -name '*.md5sums' -newerct "@$(($(boot_time) + 1))" -printf '%f\n' | sed 's/\(:.*\)\?\.md5sums$//' \
+      | grep -xE 'linux-image-[0-9].*|libc6|systemd|dbus|(intel|amd64)-microcode' || true
+  } 2>/dev/null | sort -u | paste -sd ' ')
+  echo "$names"
+  [ -n "$names" ] || [ -e /run/reboot-required ]
+}
+
 # apt_install PACKAGE-OR-OPTION…: removes no other packages than replaceable_packages. A cloud image has no package
 # lists at first, and old lists name packages that mirrors no longer have.
 # shellcheck disable=SC2119

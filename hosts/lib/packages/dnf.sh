@@ -65,5 +65,33 @@ install_distribution_packages() {
   run call_dnf install --assumeyes "$@" || die "dnf could not install $*" "$advice, then run 'pulumi up' again"
 }
 
+# check-update ends with 100 if there are upgrades, and has a line "NAME.ARCH VERSION REPOSITORY" for each. Source: dnf(8)
+download_upgrades() {
+  local listed status=0
+  listed=$(with_proxy dnf check-update --quiet --refresh "${@/#/--exclude=}" 2>>"$STEP_LOG" </dev/null) || status=$?
+  upgrades=0
+  [ "$status" != 0 ] || return 0
+  [ "$status" = 100 ] || die "dnf cannot read the repositories, so the patches of this host are not known" \
+    "repair or remove the repository that the lines above name, then run 'pulumi up' again"
+  upgrades=$(grep -oE '^[^ ]+\.[^ .]+( |$)' <<<"$listed" | sort -u | wc -l)
+  run dnf_upgrade --downloadonly "${@/#/--exclude=}" || die "dnf could not download the upgrades"
+}
+
+# rpm never asks about configuration files.
+install_upgrades() { run dnf_upgrade "${@/#/--exclude=}" || die "dnf could not upgrade the packages"; }
+
+# Not call_dnf: a host must not count as patched if dnf has skipped a repository.
+dnf_upgrade() { with_proxy dnf upgrade --assumeyes "$@" </dev/null; }
+
+# The rule of `dnf needs-restarting --reboothint`, which a minimal installation lacks, and microcode.
+# Source: rpm-software-management/dnf-plugins-core, plugins/needs_restarting.py
+reboot_reasons() {
+  local installed
+  # rpm fails because some are not installed.
+  installed=$(rpm --query --queryformat '%{INSTALLTIME} %{NAME}\n' \
+    kernel kernel-core kernel-rt glibc linux-firmware systemd dbus dbus-broker dbus-daemon microcode_ctl) || true
+  awk -v boot="$(boot_time)" '$1 ~ /^[0-9]+$/ && $1 > boot { print $2 }' <<<"$installed" | sort -u | paste -sd ' ' | grep .
+}
+
 # As with apt, a repository that is not needed may be unreachable. Without --allowerasing, dnf removes no conflicting package.
 call_dnf() { with_proxy dnf --setopt='*.skip_if_unavailable=True' --setopt=install_weak_deps=False "$@" </dev/null; }

@@ -10,6 +10,9 @@
 #   is_as_packaged FILE                   checks that a configuration file is as its package has it
 #   refresh_package_lists
 #   install_distribution_packages NAME…   without recommended packages. Ends the step if it fails
+#   download_upgrades KEPT-NAME…          of all other packages. Sets `upgrades` to their number
+#   install_upgrades KEPT-NAME…           keeps changed configuration files, and asks nothing
+#   reboot_reasons                        prints the packages that need a reboot. Fails if the host needs none
 
 [[ -v lib_package_manager ]] && return
 readonly lib_package_manager=1
@@ -23,6 +26,9 @@ rhel_release() (
 )
 
 if [ -n "$(rhel_release)" ]; then readonly package_manager=dnf; else readonly package_manager=apt; fi
+
+# Prints seconds since 1970. In a container, btime is that of the machine. On a host without a clock, /proc/1 is from 1970.
+boot_time() { { stat --format %Y /proc/1 && sed -n 's/^btime //p' /proc/stat; } | sort -n | tail -n 1; }
 
 # Packages that may be removed when others replace them.
 replaceable_packages=()

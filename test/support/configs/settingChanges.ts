@@ -191,6 +191,11 @@ function clusterChanges(): [string, SettingChange][] {
             endpoint: "other.example.com:6443",
             "pki.revoked": ["w1"],
         }),
+        ...changes({}, { "maintenance.generation": 1 }),
+        ...changes(
+            { maintenance: { generation: 1 } },
+            below("maintenance", { packages: "none", reboot: "always", rebootTimeoutSeconds: 60 }),
+        ),
         ...changes({ workers: [host("w1", 21), host("w2", 22)] }, { "upgrade.maxUnavailable": 2 }),
         ...changes(
             { encryption: {} },

@@ -23,7 +23,7 @@ import { chosenTools, systemProgram } from "./tools";
 /** Programs of this machine that steps may run. They work only on files and text. */
 const tools =
     `awk base64 basename bash cat chmod cksum cmp comm cp cut date diff dirname du find flock grep head install join
-    ln md5sum mkdir mv paste readlink rm rmdir sed sha256sum sort stat tail tar tee touch tr wc xargs`.split(/\s+/);
+    ln ls md5sum mkdir mv paste readlink rm rmdir sed sha256sum sort stat tail tar tee touch tr wc xargs`.split(/\s+/);
 /** Programs whose effect is not simulated, and whose output no step reads. */
 const withoutEffect = [
     "chattr",
@@ -38,7 +38,8 @@ const withoutEffect = [
     "sysctl",
     "umount",
 ];
-const ofSystem = "connect curl df hostname nft nproc openssl ps settle ss swapoff systemctl systemd-escape".split(" ");
+const ofSystem = `apt-get connect curl df hostname nft nproc openssl ps settle ss swapoff systemctl systemd-escape
+    systemd-run`.split(/\s+/);
 /** Stand-ins that a host has only after `prepare` has installed them. */
 const ofBundle = ["containerd", "crictl", "ctr", "kubeadm", "kubectl", "kubelet"];
 
@@ -137,6 +138,9 @@ export class Sandbox {
         host.write("etc/ssl/certs/ca-certificates.crt", "\n");
         host.write("proc/meminfo", "MemTotal: 4194304 kB\n");
         host.write("proc/swaps", "");
+        host.write("proc/1/comm", "systemd\n");
+        host.write("proc/stat", "btime 0\n");
+        host.write("proc/sys/kernel/random/boot_id", "boot-0\n");
         host.write("sys/fs/cgroup/cgroup.controllers", "");
         for (const folder of ["modules-load.d", "sysctl.d", "systemd/system"]) {
             mkdirSync(join(host.path, "etc", folder), { recursive: true });

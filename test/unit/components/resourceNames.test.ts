@@ -27,6 +27,7 @@ const everyHost: KubeadmClusterArgs = {
         etcd: { topology: "external", hosts: [host("e1", 31), host("e2", 32), host("e3", 33), host("e4", 34, lost)] },
         pki: { revoked: ["w3"] },
         snapshots: { s3 },
+        maintenance: { generation: 1 },
     }),
     s3SecretAccessKey: "SECRET",
 };

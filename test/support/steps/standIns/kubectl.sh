@@ -38,6 +38,7 @@ node_field() {
     .status.addresses*InternalIP*) echo "$address" ;;
     .status.nodeInfo.machineID) answer node-machine ;;
     .status.nodeInfo.kubeletVersion) answer node-version ;;
+    .status.nodeInfo.bootID) if [ -e "$cluster/registered/$name" ]; then cat "$SANDBOX/$name/proc/sys/kernel/random/boot_id"; fi ;;
     .spec.podCIDR) answer node-network ;;
     .spec.unschedulable) if [ -e "$cluster/cordons/$name" ]; then answer node-cordoned; else answer node-open; fi ;;
     # "Unknown" cannot be recorded in a healthy cluster.

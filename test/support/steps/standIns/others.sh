@@ -32,6 +32,8 @@ case $call in
   'containerd --config '*' config dump') [ -e "$2" ] && reply containerd-dump ;;
   'swapoff --all') sed -i '2,$d' "$HOST_ROOT/proc/swaps" ;;
   'systemd-escape --path --suffix=swap -- /'*) unit=${4#/} && unit=${unit//-/\\x2d} && echo "${unit//\//-}.swap" ;;
+  # Nothing runs: a test reboots the host with ../maintenance.ts.
+  'systemd-run --collect --unit kubeadm-ha-reboot '*) echo $$ >"$cluster/services/$HOST.$3" ;;
   'hostname ') echo "$HOST" ;;
   'nproc ') number=2 reply processors ;;
   'hostname -I') reply addresses ;;
