@@ -95,7 +95,12 @@ function hostProblems(host: HostStatus, status: ClusterStatus, now: number): Fin
             ),
         ),
         ...(reboot
-            ? [yellow(["needs a reboot", reboot.join(", ")].filter(Boolean).join(" for "), "drain and reboot it")]
+            ? [
+                  yellow(
+                      ["needs a reboot", reboot.join(", ")].filter(Boolean).join(" for "),
+                      "add 1 to maintenance.generation, and run 'pulumi up'",
+                  ),
+              ]
             : []),
     ];
 }

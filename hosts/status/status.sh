@@ -24,6 +24,7 @@ export ETCD=${ETCD:-external}
 . "$STEP_LIB/load-balancer/virtual-ip.sh"
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/next-boot.sh"
+. "$STEP_LIB/packages/manager.sh"
 . "$here/cluster.sh"
 
 exec 3>&1
@@ -140,7 +141,7 @@ tell_own_node() {
 }
 
 fact membership "$(membership)"
-if [ -e /run/reboot-required ]; then fact reboot "$(sort -u /run/reboot-required.pkgs 2>/dev/null | paste -sd ' ')"; fi
+if reasons=$(reboot_reasons 2>>"$STEP_LOG"); then fact reboot "$reasons"; fi
 [ "$(membership)" = joined ] || exit 0
 tell_units
 if [ "$ROLE" != load-balancer ]; then tell_next_boot; fi
