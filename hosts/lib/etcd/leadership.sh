@@ -10,25 +10,32 @@ readonly lib_leadership=1
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/etcd/etcd.sh"
 
-# A transfer fails if the successor's last acknowledgement waits behind a blocked write.
-move_leadership_away() { try_to_move_leadership || try_to_move_leadership || try_to_move_leadership; }
+# A transfer fails if the successor's last acknowledgement waits behind a blocked write. So it is tried three times.
+move_leadership_away() {
+  local try own other moved=0
+  for try in 1 2 3; do
+    own=$(own_id_if_leader)
+    [ -n "$own" ] || return 0
+    # This member may stop without a successor, but not after a failed transfer.
+    probe_members || return "$moved"
+    # The first by name. In a rolling update, it was updated already, and need not hand over the leadership again.
+    other=$(voters 'healthy|alarm' "$own" | sed -n '1s/ .*//p')
+    [ -n "$other" ] || return "$moved"
+    [ "$try" != 1 ] || say "hands over etcd's leadership to member $other"
+    # If the successor needs this member's vote, its request would wait behind a blocked write.
+    [ "$(voters 'healthy|alarm' "$own" | wc -l)" -lt "$(quorum_of "$(voters . | wc -l)")" ] || hold_back_writes
+    if transfer_leadership "$other"; then moved=0; else moved=1; fi
+    let_writes_pass
+    [ "$moved" = 1 ] || break
+  done
+  return "$moved"
+}
 
-try_to_move_leadership() {
-  local status own leader other moved=0
+own_id_if_leader() {
+  local status own
   status=$(etcdctl endpoint status --write-out fields)
   own=$(sed -n 's/^"MemberID" : //p' <<<"$status")
-  leader=$(sed -n 's/^"Leader" : //p' <<<"$status")
-  [ "$own" = "$leader" ] || return 0
-  own=$(printf %x "$own")
-  probe_members || return 0
-  # The first by name. In a rolling update, it was updated already, and need not hand over the leadership again.
-  other=$(voters 'healthy|alarm' "$own" | sed -n '1s/ .*//p')
-  [ -n "$other" ] || return 0
-  say "hands over etcd's leadership to member $other"
-  hold_back_writes
-  transfer_leadership "$other" || moved=1
-  let_writes_pass
-  return "$moved"
+  [ "$own" != "$(sed -n 's/^"Leader" : //p' <<<"$status")" ] || printf %x "$own"
 }
 
 # curl is faster than etcdctl in its container, but needs etcd's gRPC gateway. After curl's timeout (status 28), the block
@@ -40,10 +47,10 @@ transfer_leadership() {
     || { [ $? != 28 ] && run etcdctl move-leader "$1"; }
 }
 
-# Blocks packets above 200 bytes from the other members and from clients on other hosts. A write of an API server is
-# larger. Raft's acknowledgements, votes and heartbeats are smaller, and the transfer needs them. If this step is
-# interrupted, the kernel ends the block. A leader that hears no quorum has stepped down by then: it takes two election
-# timeouts. Without nft, a write may be lost.
+# Blocks packets above 200 bytes from the other members and from clients on other hosts. The write of a Kubernetes object
+# is larger. Raft's acknowledgements, votes and heartbeats are smaller, and the transfer needs them. If this step is
+# interrupted, the kernel ends the block. With etcd's default election timeout, a leader that hears no quorum has stepped
+# down by then. Without nft, a write may be lost.
 hold_back_writes() {
   command -v nft >/dev/null || return 0
   run nft --file - <<RULES || return 0

@@ -1,6 +1,9 @@
 import { strict as assert } from "node:assert";
 import { HostFolder } from "../../support/hostFolder";
 
+const members = (third: string) =>
+    `probed_members=$'a m1 voter - - healthy\\nb m2 voter - - healthy\\nc m3 voter - - ${third}'`;
+
 describe("handover of etcd's leadership", () => {
     let host: HostFolder;
     beforeEach(() => {
@@ -8,14 +11,17 @@ describe("handover of etcd's leadership", () => {
     });
     afterEach(() => host.remove());
 
-    /** @param statuses exit status of each call of curl: 28 is its timeout, and 22 an HTTP error (man curl) */
-    function handOver(...statuses: number[]): string[] {
+    /**
+     * @param statuses exit status of each call of curl: 28 is its timeout, and 22 an HTTP error (man curl)
+     * @param probed shell code that replaces probe_members
+     */
+    function handOver(statuses: number[], probed = members("healthy")): string[] {
         const script = `
             statuses=(${statuses.join(" ")})
             say() { :; }
             run() { "$@"; }
             sleep() { echo waits; }
-            probe_members() { probed_members=$'a m1 voter - - healthy\\nb m2 voter - - healthy'; }
+            probe_members() { ${probed}; }
             etcdctl() { if [ "$1" = endpoint ]; then printf '"MemberID" : 10\\n"Leader" : 10\\n'; else echo "$*"; fi; }
             nft() { case $1 in --file) echo blocks ;; delete) echo unblocks ;; esac; }
             curl() { echo transfers; set -- "\${statuses[@]}"; statuses=("\${@:2}"); return "$1"; }
@@ -28,18 +34,27 @@ describe("handover of etcd's leadership", () => {
     const oneTry = ["blocks", "waits", "transfers", "unblocks", "waits"];
 
     it("blocks writes only during the transfer, and waits for them afterwards", () => {
-        assert.deepEqual(handOver(0), oneTry);
+        assert.deepEqual(handOver([0]), oneTry);
     });
 
     it("uses etcdctl if etcd has no gRPC gateway", () => {
-        assert.deepEqual(handOver(22), ["blocks", "waits", "transfers", "move-leader b", "unblocks", "waits"]);
+        assert.deepEqual(handOver([22]), ["blocks", "waits", "transfers", "move-leader b", "unblocks", "waits"]);
     });
 
     it("blocks writes again for another try after a timeout", () => {
-        assert.deepEqual(handOver(28, 0), [...oneTry, ...oneTry]);
+        assert.deepEqual(handOver([28, 0]), [...oneTry, ...oneTry]);
+    });
+
+    it("blocks nothing if the successor needs this member's vote", () => {
+        assert.equal(handOver([0], members("dead"))[0], "transfers");
+    });
+
+    it("fails if etcd does not answer after a failed transfer", () => {
+        const once = `[ ! -v probed ] && probed=yes && ${members("healthy")}`;
+        assert.deepEqual(handOver([28], once), [...oneTry, "fails"]);
     });
 
     it("gives up after three tries", () => {
-        assert.deepEqual(handOver(28, 28, 28), [...oneTry, ...oneTry, ...oneTry, "fails"]);
+        assert.deepEqual(handOver([28, 28, 28]), [...oneTry, ...oneTry, ...oneTry, "fails"]);
     });
 });
