@@ -54,7 +54,7 @@ export const scenarios: Record<string, string> = {
     encryption: "Encrypt Secrets, replace the key, and stop the encryption",
     secrets: "No secret is in a process, a log or the plain state. A stolen worker is revoked",
     cisProfile: "Switch `profile: cis` on and off",
-    oidc: "Log in at a real issuer, with `profile: cis` and through a proxy. Stop the issuer, and remove `oidc`",
+    oidc: "Add and remove `oidc`. Log in at a real issuer with a stand-in for kubelogin, also with `profile: cis` and through a proxy. Wrong and stopped issuers",
     lostState:
         "Recover a lost state with `profile: cis`, a virtual IP address and add-ons. Destroy the former stack, grow and upgrade",
     lostStateExternalEtcd:

@@ -61,7 +61,9 @@ export const oidcIssuer = z
             .record(name, z.string())
             .meta({ examples: [{ hd: "example.com" }] })
             .default({})
-            .describe("Claims that a token must have, with their values."),
+            .describe(
+                "Claims that a token must have, with their values. Only for claims that are strings in the token.",
+            ),
         adminGroups: z
             .array(name)
             .meta({ examples: [["platform"]] })

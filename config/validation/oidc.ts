@@ -30,22 +30,57 @@ export function oidcMistakes(config: CompleteClusterConfig): Mistake[] {
     ];
 }
 
-/** Warns about administrators who would have no rights, and about issuers that the API servers may not reach. */
-export function oidcWarnings({ oidc = [], proxy, kubeadm }: CompleteClusterConfig): string[] {
-    const hasProxy = kubeadm.clusterConfiguration.apiServer?.extraEnvs?.some(({ name }) => /^https_proxy$/i.test(name));
-    return oidc.flatMap(({ issuer, prefix, adminGroups }, index) => [
+/** Warns about settings that the API servers accept, but with which logins would fail or give no rights. */
+export function oidcWarnings(config: CompleteClusterConfig): string[] {
+    const { oidc = [] } = config;
+    const ofIssuers = oidc.flatMap((one, index) =>
+        [...claimWarnings(one), ...routeWarnings(one, config)].map((words) => `${root}[${index}].${words}`),
+    );
+    const proxiesAll =
+        "cluster.kubeadm.clusterConfiguration.apiServer.extraEnvs has HTTPS_PROXY without NO_PROXY, so the API servers also send requests for kubelets and webhooks to the proxy. Add NO_PROXY (docs/oidc.md)";
+    const lacksExceptions = oidc.length > 0 && hasVariable(config, "HTTPS_PROXY") && !hasVariable(config, "NO_PROXY");
+    return lacksExceptions ? [...ofIssuers, proxiesAll] : ofIssuers;
+}
+
+/** Source: k8s.io/apiserver, plugin/pkg/authenticator/token/oidc/oidc.go, which reads a required claim as a string */
+function claimWarnings({ prefix, adminGroups, groupsClaim, requiredClaims }: OidcIssuerConfig): string[] {
+    const noStrings = Object.entries(requiredClaims).filter(
+        ([claim, value]) => [groupsClaim, "aud"].includes(claim) || /^(true|false)$/.test(value),
+    );
+    return [
         ...adminGroups
             .filter((group) => group.startsWith(prefix))
             .map(
                 (group) =>
-                    `${root}[${index}].adminGroups: "${group}" gets the prefix again, and becomes ${prefix}${group}. Write groups as they are in the tokens`,
+                    `adminGroups: "${group}" gets the prefix again, and becomes ${prefix}${group}. Write groups as they are in the tokens`,
             ),
-        ...(proxy?.https && !hasProxy && !proxy.noProxy.some((entry) => covers(entry, new URL(issuer).hostname))
-            ? [
-                  `${root}[${index}].issuer: the API servers do not use cluster.proxy. If they reach ${issuer} directly, add its host to proxy.noProxy; otherwise give them the proxy (docs/oidc.md)`,
-              ]
-            : []),
-    ]);
+        ...noStrings.map(
+            ([claim]) =>
+                `requiredClaims: the API servers refuse every token in which "${claim}" is a list or a boolean. Require only claims that are strings`,
+        ),
+    ];
+}
+
+function routeWarnings({ issuer }: OidcIssuerConfig, config: CompleteClusterConfig): string[] {
+    const { proxy, network } = config;
+    const { hostname } = new URL(issuer);
+    if (["svc", `svc.${network.dnsDomain}`].some((domain) => covers(domain, hostname))) {
+        return [
+            `issuer: ${issuer} is the name of a Service, but the API servers use their hosts' DNS. Use a name that the masters and your users can resolve`,
+        ];
+    }
+    return proxy?.https &&
+        !hasVariable(config, "HTTPS_PROXY") &&
+        !proxy.noProxy.some((entry) => covers(entry, hostname))
+        ? [
+              `issuer: the API servers do not use cluster.proxy. If they reach ${issuer} directly, add its host to proxy.noProxy; otherwise give them the proxy (docs/oidc.md)`,
+          ]
+        : [];
+}
+
+/** Go reads the variables for proxies in both cases. */
+function hasVariable({ kubeadm }: CompleteClusterConfig, wanted: string): boolean {
+    return (kubeadm.clusterConfiguration.apiServer?.extraEnvs ?? []).some(({ name }) => name.toUpperCase() === wanted);
 }
 
 function issuerMistakes({ issuer, audiences, caFile }: OidcIssuerConfig, path: string, taken: string[]): Mistake[] {

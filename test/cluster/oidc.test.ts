@@ -26,16 +26,18 @@ describe("logins with OpenID Connect @long", function () {
             OidcIssuer.beside(cluster, "login.lab.test"),
         ]);
         closed = `https://${cluster.lab.subnet}.1:${await freePort(`${cluster.lab.subnet}.1`)}`;
-        declareIssuers({ adminGroups: ["platform", "on call"] });
+        declare({});
         cluster.stack.upOrThrow();
-        kubeconfig = cluster.stack.pulumi(["stack", "output", "oidcKubeconfig"]).output;
     });
     after(async () => {
         await Promise.all([issuer?.stop(), behindProxy?.stop()]);
         await cluster?.remove();
     });
 
-    it("lets administrators log in with a kubeconfig without secrets, beside an issuer that does not answer", () => {
+    it("lets administrators log in to a running cluster, with a kubeconfig without secrets", () => {
+        declareIssuers({ adminGroups: ["platform", "on call"] });
+        cluster.stack.upOrThrow();
+        kubeconfig = cluster.stack.pulumi(["stack", "output", "oidcKubeconfig"]).output;
         assert.doesNotMatch(kubeconfig, /\[secret\]|client-key/);
         assert.equal(as("alice", ...whoAmI), 'oidc:alice@example.com ["oidc:platform","system:authenticated"]');
         assert.equal(as("alice", ...mayAll), "yes");
@@ -56,10 +58,15 @@ describe("logins with OpenID Connect @long", function () {
         assert.match(withToken(token, ...listSecrets), /Forbidden/);
     });
 
-    it("keeps what profile: cis promises, and the API server's way to kubelets", async () => {
-        assert.deepEqual([await anonymous("/readyz"), await anonymous("/version")], ["200", "401"]);
-        assert.equal(cluster.stack.cis("--accept", "1.1.12").status, 0);
-        assert.equal(as("alice", "get", "--raw", "/api/v1/nodes/m1/proxy/healthz"), "ok");
+    it("logs why a wrong issuer and one with a closed port do not work", () => {
+        const log = cluster.kubectl(
+            "--namespace=kube-system",
+            "logs",
+            "--selector=component=kube-apiserver",
+            "--tail=1000",
+        );
+        assert.match(log, /oidc.*did not match the issuer/);
+        assert.match(log, new RegExp(`oidc.*${closed}.*connection refused`));
     });
 
     it("takes the rights from a removed group, without a restart", async () => {
@@ -72,10 +79,12 @@ describe("logins with OpenID Connect @long", function () {
     });
 
     it("restarts the API server while no issuer answers, and accepts tokens when they are back", async () => {
+        const before = await apiServer();
         const token = await issuer.token("alice", "wiki");
         await Promise.all([issuer.stop(), behindProxy.stop()]);
-        declareIssuers({ audiences: ["kubernetes", "wiki"] });
+        declareIssuers({ audiences: ["kubernetes", "wiki"] }, "cis");
         cluster.stack.upOrThrow();
+        assert.notEqual(await apiServer(), before);
         assert.equal(cluster.kubectl(...mayAll), "yes");
         assert.match(withToken(token, ...listSecrets), /Unauthorized/);
         await issuer.resume();
@@ -86,8 +95,14 @@ describe("logins with OpenID Connect @long", function () {
         assert.deepEqual(cluster.stack.plan(), []);
     });
 
+    it("keeps what profile: cis promises, and the API server's way to kubelets", async () => {
+        assert.deepEqual([await anonymous("/readyz"), await anonymous("/version")], ["200", "401"]);
+        assert.equal(cluster.stack.cis("--accept", "1.1.12").status, 0);
+        assert.equal(as("alice", "get", "--raw", "/api/v1/nodes/m1/proxy/healthz"), "ok");
+    });
+
     it("removes the logins, the groups' rights and the output with the setting", async () => {
-        declare({});
+        declare({ profile: "cis" });
         cluster.stack.upOrThrow();
         assert.match(as("alice", ...listSecrets), /Unauthorized/);
         assert.doesNotMatch(cluster.kubectl("get", "clusterrolebindings", "--output=json"), /oidc:/);
@@ -95,7 +110,7 @@ describe("logins with OpenID Connect @long", function () {
         assert.equal(await anonymous("/version"), "401");
     });
 
-    function declareIssuers(changes: Partial<OidcIssuer["settings"]>): void {
+    function declareIssuers(changes: Partial<OidcIssuer["settings"]>, profile?: "cis"): void {
         const { kubeadm } = cluster.config(["m1"], []);
         // As in docs/oidc.md.
         const extraEnvs = [
@@ -103,17 +118,19 @@ describe("logins with OpenID Connect @long", function () {
             { name: "NO_PROXY", value: "0.0.0.0/0,::/0,.svc,.cluster.local" },
         ];
         declare({
+            profile,
             oidc: [
                 { ...issuer.settings, ...changes },
                 { ...behindProxy.settings, prefix: "far:", adminGroups: [] },
                 { issuer: closed, audiences: ["kubernetes"], prefix: "closed:" },
+                { ...issuer.settings, issuer: `${issuer.url}/`, prefix: "wrong:" },
             ],
             kubeadm: { ...kubeadm, clusterConfiguration: { apiServer: { extraEnvs } } },
         });
     }
 
     function declare(changes: Partial<ClusterConfig>): void {
-        cluster.stack.configure({ cluster: cluster.config(["m1"], [], { profile: "cis", ...changes }) });
+        cluster.stack.configure({ cluster: cluster.config(["m1"], [], changes) });
     }
 
     function as(account: Parameters<OidcIssuer["token"]>[0], ...args: string[]): string {
@@ -132,6 +149,8 @@ describe("logins with OpenID Connect @long", function () {
 
     /** Id of its container. */
     async function apiServer(): Promise<string> {
-        return (await cluster.lab.ssh("m1", "crictl ps --name '^kube-apiserver$' --quiet")).stdout;
+        const { stdout } = await cluster.lab.ssh("m1", "crictl ps --name '^kube-apiserver$' --quiet");
+        assert.match(stdout, /^[0-9a-f]{12}/);
+        return stdout;
     }
 });

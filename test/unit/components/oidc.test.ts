@@ -5,7 +5,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { parse } from "yaml";
-import { limitingAnonymousRequests } from "../../../components/hostFiles/anonymousRequests";
 import { authenticating } from "../../../components/hostFiles/authentication";
 import { controlPlaneFiles } from "../../../components/hostFiles/controlPlaneFiles";
 import { filesIn } from "../../../components/hostFiles/delivery";
@@ -70,10 +69,15 @@ describe("oidc", () => {
             const own = ["oidc-issuer-url", "authentication-config"].map((name) =>
                 withApiServer({ extraArgs: [{ name, value: "a" }] }),
             );
-            for (const changes of [{}, { profile: "cis" as const }, ...own]) {
+            for (const changes of [{}, ...own]) {
                 const plan = planWith({ ...changes, oidc: [] });
-                assert.deepEqual(authenticating(plan), limitingAnonymousRequests(plan));
+                assert.equal(authenticating(plan), plan);
             }
+            assert.equal(
+                fileOf({ oidc: [], profile: "cis" })[0].content,
+                "apiVersion: apiserver.config.k8s.io/v1\nkind: AuthenticationConfiguration\nanonymous:\n  enabled: true\n" +
+                    "  conditions:\n    - path: /livez\n    - path: /readyz\n    - path: /healthz\n",
+            );
         });
     });
 
@@ -137,6 +141,15 @@ describe("oidc", () => {
             assert.deepEqual(warningsOf({ oidc: [plain, full], profile: "cis" }), []);
         });
 
+        it("name required claims that are no strings, and an issuer that only pods can resolve", () => {
+            const requiredClaims = { email_verified: "true", groups: "staff", hd: "example.com" };
+            const named = warningsOf({ oidc: [{ ...plain, requiredClaims }] }).map((one) => one.split('"')[1]);
+            assert.deepEqual(named, ["email_verified", "groups"]);
+            for (const issuer of ["https://dex.dex.svc", "https://dex.dex.svc.cluster.local:5556"]) {
+                assert.match(warningsOf({ oidc: [{ ...plain, issuer }] }).join(), /is the name of a Service/);
+            }
+        });
+
         it("say that the API servers do not use the hosts' proxy, unless that is settled", () => {
             const count = (issuer: string, noProxy: string[], more = {}) =>
                 warningsOf({ oidc: [{ ...plain, issuer }], proxy: { https, noProxy }, ...more }).length;
@@ -145,10 +158,13 @@ describe("oidc", () => {
             assert.equal(count(plain.issuer, [".example.com"]), 0);
             assert.equal(count(plain.issuer, ["login.example.com"]), 0);
             assert.equal(count("https://10.1.2.3:8443", ["10.0.0.0/8"]), 0);
-            assert.equal(
-                count(plain.issuer, [], withApiServer({ extraEnvs: [{ name: "HTTPS_PROXY", value: https }] })),
-                0,
-            );
+            const extraEnvs = [
+                { name: "HTTPS_PROXY", value: https },
+                { name: "no_proxy", value: ".svc" },
+            ];
+            assert.equal(count(plain.issuer, [], withApiServer({ extraEnvs })), 0);
+            const half = warningsOf({ oidc: [plain], ...withApiServer({ extraEnvs: extraEnvs.slice(0, 1) }) });
+            assert.match(half.join(), /HTTPS_PROXY without NO_PROXY/);
         });
     });
 
