@@ -99,7 +99,9 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
         "Takes a snapshot, compacts, and defragments one member at a time (docs/operations/etcd.md). Exit status: 0 if all members are defragmented and etcd accepts writes, else 1.",
         1,
         () => require("./defragment/main"),
-    ).option("--keep-history <seconds>", "of revisions that stay; the command waits that long", seconds, 60);
+    )
+        .option("--keep-history <seconds>", "of revisions that stay; the command waits that long", seconds, 60)
+        .addOption(json());
 
     command(
         "init",

@@ -15,7 +15,9 @@ export interface Defragmented {
     /** In the order in which they were defragmented. Sizes are in bytes; a negative quota means none. */
     members: { name: string; before: number; after: number; quota: number }[];
     /** Hosts that did not answer while etcd was full. */
-    skipped: string[];
+    skipped: { name: string; reason: string }[];
+    /** Why etcd may still refuse writes. */
+    uncleared?: string;
 }
 
 /** What hosts/steps/measure-etcd.sh prints. */
@@ -31,7 +33,7 @@ interface Member {
 
 /**
  * Takes a snapshot, compacts, defragments one member at a time with the leader last, and clears the alarm NOSPACE.
- * @throws Error at the first step that fails. A second run starts over, and repairs what the first has left
+ * @throws Error at the first step before that which fails. A second run starts over, and repairs what the first has left
  */
 export async function defragment(cluster: ClusterInState, options: DefragmentOptions): Promise<Defragmented> {
     const { etcdHosts, masters, hasExternalEtcd } = cluster;
@@ -59,12 +61,17 @@ export async function defragment(cluster: ClusterInState, options: DefragmentOpt
         const after = Number(await on(member, "defragment", { REVISION: revision }));
         done.push({ name: member.host.name, before: member.size, after, quota: member.quota });
     }
-    await on(members[0], "clear-alarm");
-    return { members: done, skipped };
+    return on(members[0], "clear-alarm").then(
+        () => ({ members: done, skipped }),
+        (error: Error) => ({ members: done, skipped, uncleared: error.message }),
+    );
 }
 
 /** Puts the leader last, so that the leadership moves only once. A full etcd does not wait for a dead host. */
-function chooseMembers(hosts: HostInState[], measured: Map<string, Outcome>): { members: Member[]; skipped: string[] } {
+function chooseMembers(
+    hosts: HostInState[],
+    measured: Map<string, Outcome>,
+): { members: Member[] } & Pick<Defragmented, "skipped"> {
     const members: Member[] = [];
     const failures = new Map<string, string>();
     for (const host of hosts) {
@@ -88,7 +95,7 @@ function chooseMembers(hosts: HostInState[], measured: Map<string, Outcome>): { 
         throw new Error("No host of this cluster has an etcd member yet. Run 'pulumi up' first.");
     }
     members.sort((one, other) => Number(one.leads) - Number(other.leads));
-    return { members, skipped: [...failures.keys()] };
+    return { members, skipped: [...failures].map(([name, reason]) => ({ name, reason })) };
 }
 
 function memberOf(host: HostInState, line: string): Member {

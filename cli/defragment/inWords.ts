@@ -3,7 +3,7 @@ import { table } from "../table";
 import type { Defragmented } from "./defragment";
 
 /** A table of the members' sizes, and what is left to do. */
-export function inWords({ members, skipped }: Defragmented): string {
+export function inWords({ members, skipped, uncleared }: Defragmented): string {
     const rows = members.map(({ name, before, after, quota }) => [
         name,
         mebibytes(before),
@@ -17,9 +17,10 @@ export function inWords({ members, skipped }: Defragmented): string {
             ? ["The data itself nearly fills the quota. Raise it, or delete objects: docs/operations/etcd.md"]
             : []),
         ...skipped.map(
-            (name) =>
-                `${name} was not defragmented, and may raise the alarm again when it returns. Then run the same command again.`,
+            ({ name, reason }) =>
+                `${name} was not defragmented: ${reason}\nIts member may keep or raise the alarm. Run the same command again when the host is back.`,
         ),
+        ...(uncleared ? [uncleared] : []),
     ].join("\n");
 }
 

@@ -13,8 +13,8 @@ receive_files
 require_other_members
 revision=$(status_field Revision) || refuse_silent_etcd
 end=$((SECONDS + HISTORY_SECONDS))
-keep_snapshot before-defragmentation
-# A full etcd has had no writes since the alarm, and each second prolongs that.
+keep_snapshot "$(snapshot_time)"
+# While etcd is full, waiting would prolong the outage, and few revisions are recent: only deletes make new ones.
 if [ "$SECONDS" -lt "$end" ] && ! is_full; then
   say "waits until revision $revision is $HISTORY_SECONDS s old"
   while [ "$SECONDS" -lt "$end" ]; do sleep 1; done

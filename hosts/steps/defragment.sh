@@ -25,8 +25,20 @@ start_kubelet() { run systemctl start kubelet || die "kubelet does not start" "l
 
 hand_over() { move_leadership_away || die "etcd's leadership could not be handed over"; }
 
+# Sets `unready` to the first master whose API server is not.
+other_api_servers_ready() {
+  local peer
+  while read -r _ unready _ peer _; do
+    answers "${peer%:*}:6443/readyz" || return 1
+  done < <(voters . "$NODE_NAME")
+}
+
+keeps_quorum_in_restart() { [ "$(voters 'healthy|alarm' | wc -l)" -gt "$(quorum_of "$(voters . | wc -l)")" ]; }
+
 # The API server of a master is the only client of its member.
 move_clients_of_master() {
+  within 60 other_api_servers_ready \
+    || die "the API server of $unready is not ready, and this host's would be down as well" "see 'crictl ps -a' on that host, then run the same command again"
   say "stops its API server while its etcd pauses"
   start_guard
   stop_kubelet
@@ -42,9 +54,7 @@ move_clients_of_external_member() {
   hand_over
   turn_away || die "the packet rule that keeps clients away could not be set" "install nftables or iptables on this host, then run the same command again"
   before=$(etcd_container)
-  stop_kubelet # after its next start, it does not delay a container that has ended before
   stop_containers_of 30 etcd
-  start_kubelet
   wait_until 120 "this host's etcd has restarted" etcd_restarted "$before"
   stop_kubelet
 }
@@ -58,18 +68,22 @@ receive_files
 require_other_members
 compact_to "$REVISION"
 require_room_for_copy
-seconds_to_return=3
-if is_full || [ "$(voters . | wc -l)" = 1 ]; then
+# Load balancers and API servers come back to this host before the next one pauses.
+seconds_to_return=10
+if [ "$ROLE" = etcd ] && ! keeps_quorum_in_restart; then
+  hand_over # kubelet keeps running: after an upgrade, its next start restarts etcd
+elif is_full || [ "$(voters . | wc -l)" = 1 ]; then
   hand_over
   stop_kubelet
+  if [ "$ROLE" = master ]; then seconds_to_return=2; fi
 elif [ "$ROLE" = master ]; then
   move_clients_of_master
-  seconds_to_return=10 # load balancers use this API server again before the next one stops
 else
   move_clients_of_external_member
 fi
 say "defragments its etcd"
 defragment_member
+if [ "$ROLE" = etcd ]; then let_in; fi
 start_kubelet
 wait_until 300 "this host serves again" steady "$seconds_to_return" serves_again
 database=$(own_database) || exit 1

@@ -61,7 +61,7 @@ if is_member; then
   configure_containerd
   follow_member_kubelet_settings
   if [ -n "${ETCD_VERSION:-}" ]; then follow_member_settings; fi
-  clear_alarm_after_last_member
+  if [ ! -e "$expired_marker" ]; then clear_alarm_after_last_member; fi
   restrict_files
   mark_joined
   rm -f "$started_with" "$expired_marker"

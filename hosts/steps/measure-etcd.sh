@@ -10,18 +10,17 @@ set -euo pipefail
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/node.sh"
 
-yes_if() { if "$@"; then echo yes; else echo no; fi; }
-
 has_joined || exit 0
-start_stopped_kubelet
+# Without a member, a restore may have stopped kubelet on purpose.
+if etcd_runs; then start_stopped_kubelet; fi
 let_in
-if ! within 60 seldom own_member_serves; then
-  refuse_alarm "alarm:$(own_alarm)"
-  die "this host's etcd member does not answer" "see 'npm run status'; if etcd has lost its quorum, start the members that are down"
-fi
-if [ "$ROLE" = master ] && ! is_full; then
+full=no
+if is_surely_full; then
+  full=yes
+elif [ "$ROLE" = master ]; then
   within 120 api_server_ready || die "the API server of this host is not ready, so no other one can pause" "see 'crictl ps -a' on this host"
 fi
 database=$(own_database) || exit 1
-echo "size=${database%% *} quota=${database##* } free=$(free_space /var/lib/etcd)" \
-  "leader=$(yes_if [ "$(status_field MemberID)" = "$(status_field Leader)" ]) full=$(yes_if is_full)"
+leader=no
+if [ "$(status_field MemberID)" = "$(status_field Leader)" ]; then leader=yes; fi
+echo "size=${database%% *} quota=${database##* } free=$(free_space /var/lib/etcd) leader=$leader full=$full"

@@ -70,7 +70,7 @@ describe("the steps of defragment", function () {
             "size=2147483648 quota=2147483648 free=100000000000 leader=yes full=no\n",
         );
         assert.match(await cluster.run(compact("m2")), /^2\n.*saves a snapshot.*\n.*is 60 s old\n.*compacts/);
-        assert.ok(cluster.host("m2").has("var/lib/kubeadm-ha/snapshots/before-defragmentation.db"));
+        assert.match(cluster.shell("m2", "echo /var/lib/kubeadm-ha/snapshots/*.db"), /Z\.db$/);
     });
 
     it("end the alarm beside a dead member, without waiting or restarting an API server", async () => {
@@ -89,7 +89,7 @@ describe("the steps of defragment", function () {
         await assertRefused(
             cluster,
             [clear("m2")],
-            /the data fills the quota.* m2 has 2040 MiB of 2048 MiB.*raise quota/s,
+            /m2 has 2040 MiB of 2048 MiB.*the data itself fills the quota: raise/s,
         );
     });
 
@@ -97,6 +97,28 @@ describe("the steps of defragment", function () {
         const cluster = await withHistory();
         cluster.switchOff("m3");
         await assertRefused(cluster, [defragment("m2")], /the etcd member of m3 does not answer/);
+    });
+
+    it("refuse beside an API server that is down", async () => {
+        const cluster = await withHistory();
+        cluster.shell("m3", "systemctl stop kubelet; crictl stop kube-apiserver.1");
+        await cluster.run(compact("m2"));
+        await assertRefused(cluster, [defragment("m2")], /the API server of m3 is not ready/);
+    });
+
+    it("neither start a stopped member nor take its silence for the end of the alarm", async () => {
+        const cluster = await fullOfHistory();
+        cluster.switchOff("m2");
+        await assertRefused(cluster, [measure("m2")], /this host's etcd member does not answer/);
+        await assertRefused(cluster, [clear("m2")], /this host's etcd member does not answer/);
+    });
+
+    it("restart no external member that the quorum needs", async () => {
+        const cluster = await large(threeMembers, 100, "NOSPACE")();
+        cluster.switchOff("e3");
+        await cluster.run(defragment("e2"));
+        assert.equal(cluster.read("defragmented"), "e2 clients probed");
+        assert.ok(!cluster.hadOutage);
     });
 
     it("refuse without room for the copy", async () => {
@@ -126,7 +148,7 @@ const twoRaised = afterSteps(fullOfData, raised("m1", "prepare", "stage"), raise
 describeChange("stage: the last master of a full etcd gets a higher quota", {
     given: twoRaised,
     steps: raised("m3", "stage"),
-    always: [/own_member_serves/],
+    always: [/database_at|own_member_serves/],
     check: (cluster) => assertRaised(cluster, masters),
 });
 
@@ -148,6 +170,18 @@ describe("a higher quota for a full etcd", function () {
         assert.ok(hasAlarm(cluster));
         await cluster.run(...raised("m3", "stage"));
         assert.doesNotMatch(await cluster.run(...raised("m1", "maintain")), /new settings/);
+    });
+
+    it("is taken back, beside a running API server, if etcd does not start with it", async () => {
+        const cluster = await fullOfData();
+        const apiServer = cluster.read("pods/m1.kube-apiserver");
+        const failing = `#!/bin/sh
+            "$SANDBOX/bin/settle"
+            ! grep -q quota /etc/kubernetes/manifests/etcd.yaml || rm -f "$SANDBOX/cluster/pods/m1.etcd"`;
+        cluster.shell("m1", `cd /usr/local/bin; echo '${failing}' >settle; chmod +x settle`);
+        assert.match((await cluster.attempt(raised("m1", "stage")[0])).stderr, /the previous one is restored/);
+        assertConsistsOf(cluster, masters, [...masters, "w1"]);
+        assert.equal(cluster.read("pods/m1.kube-apiserver"), apiServer);
     });
 
     it("is refused if it leaves no room", async () => {

@@ -15,15 +15,16 @@ readonly lib_higher_quota=1
 # raise_quota_if_full QUOTA
 raise_quota_if_full() {
   local accepted_alarm=NOSPACE
-  [ "$ETCD" = stacked ] && [ "${ADOPTED:-no}" != yes ] && etcd_runs && is_full || return 0
+  [ "$ETCD" = stacked ] && [ "${ADOPTED:-no}" != yes ] && etcd_runs && is_surely_full || return 0
   refuse_small_quota "$1"
-  if [ "$(argument "$manifests/etcd.yaml" quota-backend-bytes)" != "$1" ]; then restart_with_quota "$1"; fi
+  if ! serves_with_quota "$1"; then restart_with_quota "$1"; fi
   clear_alarm_after_last_member
 }
 
-# The API server keeps running, because it may have to write when it starts.
+serves_with_quota() { [[ $(database_at) == *" $1" ]] && own_member_serves; }
+
+# The API server keeps running, also in a rollback, because it may have to write when it starts.
 restart_with_quota() {
-  local before
   refuse_unsafe_restart "$NODE_NAME"
   say "etcd is full: restarts its member with a quota of $(mebibytes "$1")"
   rm -rf "$wanted_manifests"
@@ -31,11 +32,18 @@ restart_with_quota() {
   with_quota "$1" <"$manifests/etcd.yaml" >"$wanted_manifests/etcd.yaml"
   begin_change manifests
   hand_over_leadership
-  before=$(etcd_container)
   put_manifest "$wanted_manifests/etcd.yaml"
-  { within 240 etcd_restarted "$before" && within 60 steady 5 own_member_serves; } \
-    || refuse_manifests "the configured quota" "correct quota-backend-bytes, then run 'pulumi up' again"
+  within 240 seldom steady 5 serves_with_quota "$1" || refuse_quota
   end_change manifests
+}
+
+refuse_quota() {
+  put_manifest "$kept_manifests/etcd.yaml"
+  within 240 steady 5 own_member_serves \
+    || die "etcd serves neither with the configured quota nor with the previous one" "look at 'crictl ps -a' and 'crictl logs' on this host"
+  end_change manifests
+  die "etcd does not serve with the configured quota; the previous one is restored" \
+    "look at etcd's log ('crictl ps -a', 'crictl logs' on this host), correct quota-backend-bytes, then run 'pulumi up' again"
 }
 
 # with_quota QUOTA: sets it in the manifest on stdin. kubeadm puts a new argument last, too, so `maintain` finds no change.

@@ -13,7 +13,24 @@ readonly default_quota=2147483648
 # Percent of the quota. etcd raises the alarm before the write that would reach the quota, so a full database is a little smaller.
 readonly usable_share=95
 
+# Is also false if the member does not answer in time.
 is_full() { [ "$(own_alarm)" = NOSPACE ]; }
+
+# Waits for an answer instead. Ends the step if there is none, or if it names another alarm.
+is_surely_full() {
+  local alarm accepted_alarm=NOSPACE
+  within 60 seldom read_alarm \
+    || die "this host's etcd member does not answer" "see 'npm run status'; start the members that are down, then run 'pulumi up' again"
+  refuse_alarm "alarm:$alarm"
+  [ -n "$alarm" ]
+}
+
+# Sets `alarm`; empty if the member is healthy.
+read_alarm() {
+  local answer
+  alarm=''
+  answer=$(etcdctl endpoint health 2>&1) || { alarm=$(alarm_in "$answer") && [ -n "$alarm" ]; }
+}
 
 # database_at [URL]: prints "SIZE IN-USE QUOTA" of a member in bytes. The status of etcd 3.5 has no quota, but its metrics do.
 database_at() {
@@ -55,9 +72,9 @@ members_without_room() {
   done < <(voters 'healthy|alarm|slow') | paste -sd , | cut -c 2-
 }
 
-# Returns 1 and sets `without_room` if the alarm has to stay. etcdctl would also clear CORRUPT, but then is_full is false.
+# Returns 1 and sets `without_room` if the alarm has to stay. CORRUPT, which etcdctl would also clear, ends the step.
 clear_full_alarm() {
-  is_full || return 0
+  is_surely_full || return 0
   within 30 probe_members || refuse_silent_etcd
   without_room=$(members_without_room)
   [ -z "$without_room" ] || return 1

@@ -69,7 +69,12 @@ describe("defragment", () => {
     it("goes on without that host if etcd is full, and names it", async () => {
         const result = await run({ "measure-etcd": measured({ full: "yes" }), "m3 measure-etcd": down });
         assert.equal(ran.at(-1), "m1 clear-alarm");
-        assert.match(inWords(result), /\nm2 .*\nm3 was not defragmented/);
+        assert.match(inWords(result), /\nm2 .*\nm3 was not defragmented: connect EHOSTUNREACH/);
+    });
+
+    it("still reports the members if the alarm stays", async () => {
+        const result = await run({ "clear-alarm": { failed: "a member has no room" } });
+        assert.match(inWords(result), /\nm3 .*\nThe step clear-alarm did not succeed on m1: a member has no room$/);
     });
 
     it("leaves out hosts that have not joined", async () => {
