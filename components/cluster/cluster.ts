@@ -317,11 +317,12 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         recovery?.record(this, [...resources, ...this.addons.podNetwork]);
         if (plan.maintenance) {
             const components = [...masters, ...workers, ...loadBalancers.all, ...(etcd?.members ?? [])];
-            const reports = checked.then(async ({ state }) =>
-                reportsInState(state, name, await resolved(init.id.result)),
-            );
+            const progress = checked.then(async ({ state }) => ({
+                reports: reportsInState(state, name, await resolved(init.id.result)),
+                isRecovered: recovery?.isPending ?? false,
+            }));
             const after = [...resources, ...this.addons.podNetwork];
-            maintainHosts({ ...context, maintenance: plan.maintenance, components, reports, after }, this);
+            maintainHosts({ ...context, maintenance: plan.maintenance, components, progress, after }, this);
         }
         const guarded = [...resources, ...this.addons.podNetwork];
         guardDeletion({ ...context, on: on.host, resources: guarded, protect: plan.protect }, child);

@@ -7,6 +7,7 @@ import type { DeliveredFile } from "../hostFiles/delivery";
 import { encryptionFile } from "../hostFiles/encryptionConfiguration";
 import { initPeers } from "../hostFiles/initPeers";
 import { initConfiguration } from "../hostFiles/kubeadmConfiguration";
+import { withGeneration } from "../hostFiles/maintenanceSettings";
 import type { BackEnd } from "../hostFiles/nginxConfiguration";
 import { InitHost } from "../nodes/initHost";
 import type { JoiningMaster } from "../nodes/joiningMaster";
@@ -96,8 +97,9 @@ export class FirstMaster extends pulumi.ComponentResource {
                         ...more,
                     ]),
             );
+        const step = withGeneration(plan.adopted ? "adopt" : "found", plan);
         // Both steps share one resource name, so that no later configuration initializes a cluster that exists.
-        return initHost.stepOnce(`${cluster}-first-master-found`, plan.adopted ? "adopt" : "found", masters, files, {
+        return initHost.stepOnce(`${cluster}-first-master-found`, step, masters, files, {
             parent: this,
             dependsOn: [...masters.map(({ prepared }) => prepared), ...after],
         });

@@ -1,7 +1,7 @@
 import type { ClusterPlan } from "../../config/clusterPlan";
 import type { MaintenanceConfig } from "../../config/schema/maintenance";
 import { maintenanceOrder } from "./maintenanceOrder";
-import { isDue, type Reports } from "./maintenanceProgress";
+import { isDue, type Progress } from "./maintenanceProgress";
 import { someNames } from "./summary";
 
 export interface MaintenanceWords {
@@ -15,10 +15,10 @@ export interface MaintenanceWords {
 export function maintenanceInWords(
     plan: ClusterPlan,
     { generation, packages, reboot }: MaintenanceConfig,
-    reports: Reports,
+    progress: Progress,
 ): MaintenanceWords | undefined {
     const groups = maintenanceOrder(plan)
-        .map(({ hosts, size }) => ({ size, hosts: hosts.filter((host) => isDue(host, generation, reports)) }))
+        .map(({ hosts, size }) => ({ size, hosts: hosts.filter((host) => isDue(host, generation, progress)) }))
         .filter(({ hosts }) => hosts.length > 0);
     if (groups.length === 0) {
         return undefined;
@@ -29,6 +29,7 @@ export function maintenanceInWords(
     });
     const patches = packages === "upgrade" ? "upgrades the packages of hosts, and " : "";
     const reboots = reboot === "always" ? "reboots each host" : "reboots each host that needs it";
+    const unknown = progress.isRecovered ? " Hosts that have had this round before the state was lost skip it." : "";
     const due = groups.flatMap(({ hosts }) => hosts);
     const memberRole = { stacked: "master", external: "etcd", existing: undefined }[plan.etcd.topology];
     const members = memberRole === "etcd" ? plan.etcdHosts : plan.masters;
@@ -43,7 +44,7 @@ export function maintenanceInWords(
             "etcd has fewer than three members: the API is down while one of them reboots",
     ];
     return {
-        round: `Maintenance round ${generation} ${patches}${reboots}: ${turns.join("; then ")}.`,
+        round: `Maintenance round ${generation} ${patches}${reboots}: ${turns.join("; then ")}.${unknown}`,
         warnings: outages.filter(Boolean).map((words) => `${words}. Pods on other hosts continue to run.`),
     };
 }

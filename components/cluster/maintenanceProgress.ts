@@ -1,15 +1,26 @@
 import type { MaintainedHost } from "../hostFiles/maintenanceSettings";
 
-/** The stdout of a cluster's steps in the state, by their names without the cluster's: "m1-resume". */
-export type Reports = Map<string, string>;
+/** What the state knows of the rounds before this run. */
+export interface Progress {
+    /** The stdout of the cluster's commands, by their names without the cluster's: "m1-resume". */
+    reports: Map<string, string>;
+    /** Whether `recover --state` has filled the state, which does not have the steps of the running hosts yet. */
+    isRecovered: boolean;
+}
 
-/** The step after which a host is in use. */
-const joins = { master: "join", worker: "join", etcd: "join-etcd", "load-balancer": "back-ends" };
+/** The step after which a host is in use, and the one before that reports the generation that it has joined with. */
+const joins = {
+    master: ["join", "join"],
+    worker: ["join", "join"],
+    etcd: ["join-etcd", "join-etcd"],
+    "load-balancer": ["back-ends", "first-back-end"],
+};
 
 /** Whether a host has its turn in this run, as far as the state tells. The host's own markers decide. */
-export function isDue({ name, role }: MaintainedHost, generation: number, reports: Reports): boolean {
-    const last = Number.parseInt(reports.get(`${name}-resume`) || "0", 10);
-    return reports.has(`${name}-${joins[role]}`) && last < generation;
+export function isDue({ name, role }: MaintainedHost, generation: number, { reports, isRecovered }: Progress): boolean {
+    const [inUse, joined, resumed] = [...joins[role], "resume"].map((step) => reports.get(`${name}-${step}`));
+    const last = Number(/^(\d+) (patched|joined)$/m.exec(resumed ?? joined ?? "")?.[1] ?? 0);
+    return (isRecovered || inUse !== undefined) && last < generation;
 }
 
 /** The last round in which a host was patched; 0 if there was none. @param report of hosts/steps/resume.sh */
@@ -17,10 +28,11 @@ export function patchedIn(report = ""): number {
     return Number(/^(\d+) patched$/m.exec(report)?.[1] ?? 0);
 }
 
-/** The newest round that has reached a node, or does in this run. It stays the same after the run; 0 if there is none. */
-export function latestRound(hosts: MaintainedHost[], generation: number, reports: Reports): number {
-    const nodes = hosts.filter(({ role }) => role === "master" || role === "worker");
-    return nodes.some((node) => isDue(node, generation, reports))
-        ? generation
-        : Math.max(0, ...nodes.map(({ name }) => patchedIn(reports.get(`${name}-resume`))));
+/**
+ * The generation for `upgrade.before`: that of this run's round, or else the one that it has last run for. So it stays the
+ * same after the run, and if the round is taken back. 0 if there is none.
+ */
+export function latestRound(hosts: MaintainedHost[], generation: number, progress: Progress): number {
+    const last = Number(progress.reports.get("maintenance-before") ?? 0);
+    return Math.max(last, hosts.some((host) => isDue(host, generation, progress)) ? generation : 0);
 }

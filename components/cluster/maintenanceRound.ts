@@ -9,7 +9,7 @@ import type { Host } from "../ssh/host";
 import type { HostStep } from "../ssh/hostStep";
 import { maintenanceInWords } from "./maintenanceInWords";
 import { maintenanceOrder } from "./maintenanceOrder";
-import { latestRound, patchedIn, type Reports } from "./maintenanceProgress";
+import { latestRound, type Progress, patchedIn } from "./maintenanceProgress";
 
 /** The component of a node, an etcd member or a load balancer. */
 type HostComponent = pulumi.Resource & { host: Host; config: { name: string } };
@@ -17,8 +17,7 @@ type HostComponent = pulumi.Resource & { host: Host; config: { name: string } };
 export interface MaintenanceRoundArgs extends Pick<ClusterContext, "plan" | "gates"> {
     maintenance: MaintenanceConfig;
     components: HostComponent[];
-    /** From the state before this run. */
-    reports: Promise<Reports>;
+    progress: Promise<Progress>;
     /** All other resources of the cluster: a reboot must cut off none of them. */
     after: pulumi.Input<pulumi.Resource>[];
 }
@@ -29,12 +28,12 @@ export interface MaintenanceRoundArgs extends Pick<ClusterContext, "plan" | "gat
  * @param cluster gets the messages of the preview
  */
 export function maintainHosts(args: MaintenanceRoundArgs, cluster: pulumi.Resource): void {
-    const { plan, gates, maintenance, reports } = args;
+    const { plan, gates, maintenance, progress } = args;
     const groups = maintenanceOrder(plan);
     const components = new Map(args.components.map((component) => [component.config.name, component]));
     const all = groups.flatMap(({ hosts }) => hosts);
     // The cluster's outputs report a failed check of the state.
-    const known = reports.catch((): Reports => new Map());
+    const known = progress.catch((): Progress => ({ reports: new Map(), isRecovered: false }));
     const round = pulumi.output(
         known.then((found) => {
             announce(args, found, cluster);
@@ -55,8 +54,8 @@ export function maintainHosts(args: MaintenanceRoundArgs, cluster: pulumi.Resour
     }
 }
 
-function announce({ plan, maintenance }: MaintenanceRoundArgs, reports: Reports, cluster: pulumi.Resource): void {
-    const words = maintenanceInWords(plan, maintenance, reports);
+function announce({ plan, maintenance }: MaintenanceRoundArgs, progress: Progress, cluster: pulumi.Resource): void {
+    const words = maintenanceInWords(plan, maintenance, progress);
     if (words) {
         pulumi.log.info(words.round, cluster);
         for (const warning of words.warnings) {

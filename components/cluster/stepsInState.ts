@@ -17,10 +17,12 @@ export function stepsInState(state: ResourceOutputs, cluster: string, id: string
         .map(({ type, name }) => ({ type, name }));
 }
 
-/** The stdout of its steps, by their names. */
+/** The stdout of its commands, by their names. */
 export function reportsInState(state: ResourceOutputs, cluster: string, id: string | undefined): Map<string, string> {
-    const steps = resourcesInState(state, cluster, id).filter(({ type }) => stepTypes.includes(type));
-    return new Map(steps.map(({ name, outputs }) => [name, String(outputs?.stdout ?? "")]));
+    const commands = resourcesInState(state, cluster, id).filter(({ type }) =>
+        [...stepTypes, "command:local:Command"].includes(type),
+    );
+    return new Map(commands.map(({ name, outputs }) => [name, String(outputs?.stdout ?? "")]));
 }
 
 /** The objects or the release of its pod network. */

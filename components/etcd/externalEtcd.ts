@@ -3,6 +3,7 @@ import type { ExternalEtcdConfig } from "../../config/schema/cluster";
 import { listFile } from "../hostFiles/delivery";
 import { etcdEndpoints, lostMembers, memberEndpoint } from "../hostFiles/etcdEndpoints";
 import { initPeers } from "../hostFiles/initPeers";
+import { withGeneration } from "../hostFiles/maintenanceSettings";
 import type { ClusterContext } from "../nodes/clusterContext";
 import { InitHost } from "../nodes/initHost";
 import type { JoiningMaster } from "../nodes/joiningMaster";
@@ -96,7 +97,13 @@ export class ExternalEtcd extends pulumi.ComponentResource {
             .all([pki.clusterFile, initHost.settings])
             .apply(([clusterFile, settings]) => [clusterFile, settings, initPeers(plan, "etcd")]);
         const options = { parent: this, dependsOn };
-        return initHost.stepOnce(`${cluster}-etcd-found`, "found-etcd", members, () => files, options);
+        return initHost.stepOnce(
+            `${cluster}-etcd-found`,
+            withGeneration("found-etcd", plan),
+            members,
+            () => files,
+            options,
+        );
     }
 
     private removeLostMembers(by: EtcdMember, initialized: pulumi.Resource): HostStep[] {

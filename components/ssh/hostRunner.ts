@@ -132,8 +132,8 @@ export class HostRunner {
                     });
                 }
                 listener.retries?.(`${host} is not reached yet (attempt ${failures} of ${limit + 1}): ${reason}`);
-                // As long as for connections that fail, but with fewer attempts. A boot refuses logins only briefly.
-                const rest = isRefused ? Math.min(limit, 30) * 1_000 : pause;
+                // As long as for connections that fail, but with fewer attempts.
+                const rest = isRefused ? secondsAfterRefusal(refused, limit) * 1_000 : pause;
                 await sleep(rest, undefined, { signal }).catch(() => {});
             }
         }
@@ -148,6 +148,12 @@ export class HostRunner {
         });
         return Promise.race([result, cancelled]).finally(() => waiting.abort());
     }
+}
+
+/** The pauses are `limit` seconds on average. The first one is short, because a boot usually refuses logins only briefly. */
+function secondsAfterRefusal(refused: number, limit: number): number {
+    const first = Math.min(limit, 15);
+    return refused === 1 ? first : limit + (limit - first) / (refusedLogins - 2);
 }
 
 /** OpenSSH's client has algorithms that the SSH library lacks, such as post-quantum key exchange. The words are ssh2's. */

@@ -1,4 +1,4 @@
-# adopt: adopts the cluster of this master. From then on, this master, kube-proxy and kubeadm use the endpoint. Runs
+# adopt [GENERATION]: adopts the cluster of this master. From then on, this master, kube-proxy and kubeadm use the endpoint. Runs
 # once in the cluster's life, instead of `kubeadm init`.
 # Source: https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-init-phase/
 set -euo pipefail
@@ -14,6 +14,7 @@ set -euo pipefail
 . "$STEP_LIB/node/kubeconfigs.sh"
 . "$STEP_LIB/node/kubectl.sh"
 . /etc/kubeadm-ha/host.conf
+. "$STEP_LIB/maintenance/markers.sh"
 
 # Prints a ConfigMap without the fields that the cluster itself sets, so that it can be restored.
 stored() { kube_here --namespace "$1" get configmap "$2" --output yaml | sed '/^  \(resourceVersion\|uid\|creationTimestamp\):/d'; }
@@ -74,5 +75,6 @@ restart_kube_proxy
 lead_config_map kube-public cluster-info
 say_unlisted_workers
 rm -f "$before/apiserver.key"
+skip_round "$@"
 mark_joined
 say "the cluster is adopted"

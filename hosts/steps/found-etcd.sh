@@ -1,4 +1,4 @@
-# found-etcd: starts the first member of an external etcd, once in the cluster's life. The others join it.
+# found-etcd [GENERATION]: starts the first member of an external etcd, once in the cluster's life. The others join it.
 # Source: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/setup-ha-etcd-with-kubeadm/
 set -euo pipefail
 . "$STEP_LIB/core/receive.sh"
@@ -9,6 +9,7 @@ set -euo pipefail
 . "$STEP_LIB/node/foreign-files.sh"
 . "$STEP_LIB/node/identity.sh"
 . /etc/kubeadm-ha/host.conf
+. "$STEP_LIB/maintenance/markers.sh"
 
 receive_file
 decide
@@ -30,5 +31,6 @@ if ! attempt_finished; then
 fi
 wait_for_member 60 "etcd is healthy"
 restrict_files
+skip_round "$@"
 mark_joined
 say "etcd is initialized"

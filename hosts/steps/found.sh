@@ -1,4 +1,4 @@
-# found: runs `kubeadm init`, once in the cluster's life.
+# found [GENERATION]: runs `kubeadm init`, once in the cluster's life.
 # Source: https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-init/
 set -euo pipefail
 . "$STEP_LIB/certificates/serving-certificate.sh"
@@ -12,6 +12,7 @@ set -euo pipefail
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/node.sh"
 . /etc/kubeadm-ha/host.conf
+. "$STEP_LIB/maintenance/markers.sh"
 
 readonly admin=/etc/kubernetes/admin.conf
 
@@ -81,5 +82,6 @@ if [ "$ETCD" = external ]; then remove_former_masters; fi
 spread_dns
 delete_bootstrap_tokens || die "the bootstrap token that kubeadm init creates could not be deleted"
 restrict_files
+skip_round "$@"
 mark_joined
 say "the cluster is initialized"

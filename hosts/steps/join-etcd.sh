@@ -26,7 +26,7 @@ receive_file
 decide
 if [ "$action" = keep ]; then
   wait_for_member 120 "etcd is healthy"
-  skip_round "$@"
+  report_round
   say "is a member of etcd already"
   exit 0
 fi
@@ -49,7 +49,8 @@ wait_until 300 "the learner has caught up and votes" promote
 etcd_endpoints=https://127.0.0.1:2379
 wait_for_member 60 "etcd is healthy"
 restrict_files
-mark_joined
 skip_round "$@"
+report_round
+mark_joined
 rm -f "$peers_file"
 say "is a member of etcd"

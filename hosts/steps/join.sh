@@ -1,4 +1,5 @@
-# join [GENERATION]: makes this host a node of the cluster. On a master, prints to stdout when its first certificate expires.
+# join [GENERATION]: makes this host a node of the cluster. Prints its last round of maintenance, and on a master
+# when its first certificate expires.
 # Source: https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-join/ (discovery by file)
 set -euo pipefail
 . "$STEP_LIB/certificates/serving-certificate.sh"
@@ -103,17 +104,18 @@ decide
 if [ "$action" = keep ] || [ "$action" = register ]; then
   if [ "$action" = register ]; then create_missing_node; fi
   bring_back_api_server # of a `leave` that was killed
+  report_round
   verify
   uncordon_after_leave
-  skip_round "$@"
   say "is a node already"
   exit 0
 fi
 if [ "$action" = adopt ]; then
   if [ "$ROLE" = master ]; then take_over_further_master; else lead_worker_to_endpoint; fi
+  skip_round "$@"
+  report_round
   verify
   mark_joined
-  skip_round "$@"
   say "is adopted as a $ROLE"
   exit 0
 fi
@@ -155,9 +157,10 @@ if ! attempt_finished; then
 elif ! is_registered; then
   run systemctl restart kubelet # it creates its Node only when it starts, and somebody may have deleted that
 fi
+skip_round "$@"
+report_round
 verify
 wait_until 120 "kubelet has registered the Node" is_registered
 restrict_files
 mark_joined
-skip_round "$@"
 say "is a $ROLE of the cluster"

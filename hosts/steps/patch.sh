@@ -26,10 +26,11 @@ fi
 
 is_reboot_due() { [ "$REBOOT" = always ] || reboot_reasons >/dev/null; }
 
+# A node whose pods have lost their network is Ready, so the round would go on to the next one.
 refuse_unfit_node() {
   [ "$ROLE" != load-balancer ] || return 0
   ! upgrade_begun || die "this node's upgrade to Kubernetes $(begun_version) has not finished" "run 'pulumi up' without --target"
-  refuse_red "$(check_next_boot red)"
+  refuse_red "$(check_next_boot red red)"
 }
 
 # The marker of an unfinished turn knows whether the user has cordoned the node.
@@ -42,6 +43,7 @@ begin_turn() {
 }
 
 reboot_host() {
+  refuse_unfit_node          # again, because packages bring settings
   refuse_unless_others_serve # again, because a drain and patches take minutes
   stop_control_plane
   write_out

@@ -1,6 +1,6 @@
 # resume GENERATION: ends the turn that `patch` has begun: waits until this host is healthy, and uncordons its node. GENERATION
 # only makes the step run in each round.
-# Prints "GENERATION patched|joined" of the host's last round, for components/cluster/maintenanceProgress.ts.
+# Prints the host's last round.
 set -euo pipefail
 . "$STEP_LIB/core/receive.sh"
 receive_files
@@ -22,4 +22,4 @@ if [ -n "$phase" ]; then
   return_to_service
   say "is back in service"
 fi
-cat "$last_round" 2>/dev/null || true
+report_round

@@ -1,6 +1,7 @@
 import { strict as assert } from "node:assert";
 import type { ClusterConfig } from "../../config/schema/cluster";
 import { ConnectionProbe } from "../support/clients/connectionProbe";
+import { Writer } from "../support/clients/writer";
 import { LabCluster } from "../support/lab/labCluster";
 import { countReboots, offerPatches, offerRpmPatches } from "../support/lab/patches";
 import { upFromDnfTree } from "../support/lab/rockyHost";
@@ -49,10 +50,18 @@ describe("patches and reboots with runner: command, load balancers on the master
     it("go on when it is back, and reboot each host once", async () => {
         await cluster.lab.start("e1");
         declare({ generation: 1 });
+        await cluster.lab.ssh(
+            "m1",
+            "timeout 120 sh -c 'until curl -fsk https://127.0.0.1:6443/readyz; do sleep 1; done'",
+        );
+        const writer = await Writer.start(cluster.kubeconfigFile());
         const probe = new ConnectionProbe(address, 8443);
         const { status, output } = await cluster.stack.upWatched();
-        console.log(`      (${probe.stop()} ms without an answer)`);
+        const gap = probe.stop();
+        const { writes, failures, violations } = await writer.stop();
+        console.log(`      (${writes} writes, ${failures.length} requests failed, ${gap} ms without an answer)`);
         assert.equal(status, 0, output);
+        assert.deepEqual(violations, []);
         assert.match(output, /m2: hands over the virtual IP address/);
         assert.deepEqual(await reboots(), { e1: 1, m1: 1, m2: 1 });
         const { stdout } = await cluster.lab.ssh("e1", "rpm --query containerd.io glibc");

@@ -5,7 +5,14 @@ import type { Cluster } from "../support/steps/cluster";
 import { external, stacked, versions } from "../support/steps/configs";
 import { describeChange } from "../support/steps/describeChange";
 import { isAboutToReboot, offer, rebootIfRequested, rebootsOf, upgradedOn } from "../support/steps/maintenance";
-import { oneMaster, type Situation, situation, stackedCluster, threeMembers } from "../support/steps/situations";
+import {
+    oneMaster,
+    preparedMaster,
+    type Situation,
+    situation,
+    stackedCluster,
+    threeMembers,
+} from "../support/steps/situations";
 import { type Step, stepsOf } from "../support/steps/steps";
 
 const masters = ["m1", "m2", "m3"];
@@ -125,6 +132,21 @@ describe("a round of maintenance", function () {
         assert.equal(rebootsOf(cluster, "w1"), 0);
         await takeTurn(cluster, round({ generation: 2, reboot: "always" }), "w1");
         assert.equal(rebootsOf(cluster, "w1"), 1);
+    });
+
+    it("skips the master that has initialized the cluster, but no node whose join only runs again", async () => {
+        const cluster = await preparedMaster();
+        assert.match(await cluster.run(...rebooting("m1", "found", "join")), /^1 joined\n\d{4}-/);
+        const second = round({ generation: 2, reboot: "always" });
+        await cluster.run(...second("m1", "join"));
+        await takeTurn(cluster, second, "m1");
+        assert.equal(rebootsOf(cluster, "m1"), 1);
+    });
+
+    it("is refused if pods would have no network after the reboot", async () => {
+        const cluster = await stackedCluster();
+        cluster.shell("w1", "echo 'net.ipv4.ip_forward = 0' >/etc/sysctl.d/99-hardening.conf");
+        await assertRefused(cluster, rebooting("w1", "patch"), /99-hardening.conf sets net.ipv4.ip_forward to 0/);
     });
 
     it("reboots a single master", async () => {

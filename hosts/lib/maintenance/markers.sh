@@ -51,3 +51,6 @@ note_round() {
 
 # skip_round [GENERATION]: a host that joins takes no part in the round that the configuration names.
 skip_round() { [ -z "${1:-}" ] || note_round "$1" joined; }
+
+# For components/cluster/maintenanceProgress.ts.
+report_round() { [ ! -e "$last_round" ] || cat "$last_round"; }

@@ -9,10 +9,11 @@ readonly reboot_unit=kubeadm-ha-reboot
 
 is_about_to_reboot() { systemctl --quiet is-active "$reboot_unit"; }
 
-# The SSH server stops listening at once: the next step would otherwise log in before the reboot, and be cut off by it. Open
+# The reboot takes the lock of the steps, so that it cuts none off. If it fails, the SSH server starts again.
+# That stops listening at once: the next step would otherwise log in before the reboot, and be cut off by it. Open
 # sessions stay. Source: KillMode=process in the units of Debian's and Red Hat's openssh-server
 reboot_after_step() {
-  local unit listening=() script='flock /run/kubeadm-ha-locks/step true; sleep 2; systemctl reboot'
+  local unit listening=() script="flock --timeout 60 /run/kubeadm-ha-locks/step sh -c 'sleep 2; systemctl reboot'"
   for unit in ssh.socket sshd.socket ssh.service sshd.service; do
     if systemctl --quiet is-active "$unit"; then listening+=("$unit"); fi
   done

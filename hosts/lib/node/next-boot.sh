@@ -7,11 +7,12 @@ readonly lib_next_boot=1
 . "$STEP_LIB/core/finding.sh"
 . "$STEP_LIB/node/swap.sh"
 
-# check_next_boot COLOR: COLOR is that of swap with which kubelet would not start.
+# check_next_boot COLOR [POD-COLOR]: COLOR is that of swap with which kubelet would not start, and POD-COLOR that of what would
+# break pods. Default: yellow.
 check_next_boot() {
   check_boot_swap "$1"
-  check_boot_modules
-  if [ "$ROLE" != etcd ]; then check_boot_sysctls; fi
+  check_boot_modules "${2:-}"
+  if [ "$ROLE" != etcd ]; then check_boot_sysctls "${2:-}"; fi
 }
 
 # An adopted node has its own settings.
@@ -54,7 +55,7 @@ check_boot_modules() {
       rule="install\s+${module/_/[-_]}\s+(\S*/)?(true|false)"
       if [ "$module" != overlay ]; then rule+="|blacklist\s+${module/_/[-_]}"; fi
       ! grep -qsE "^\s*($rule)(\s|$)" "$file" \
-        || finding yellow "$file keeps the kernel module $module from being loaded at a boot: pods would fail" "remove that line"
+        || finding "${1:-yellow}" "$file keeps the kernel module $module from being loaded at a boot: pods would fail" "remove that line"
     done
   done < <(boot_files /etc/modprobe.d /run/modprobe.d /usr/local/lib/modprobe.d /usr/lib/modprobe.d)
 }
@@ -77,7 +78,7 @@ check_boot_sysctls() {
       if (index(keys, " " setting " ")) off[setting] = $2 == "0" ? key " " FILENAME : ""
     }
     END { for (setting in off) if (off[setting] != "") print off[setting] }' "${files[@]}" /dev/null | sort | while read -r key file; do
-    finding yellow "$file sets $key to 0 at each boot: pods would lose their network" "remove that line"
+    finding "${1:-yellow}" "$file sets $key to 0 at each boot: pods would lose their network" "remove that line"
   done
 }
 

@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { judgePlan } from "../../../cli/checkPlan/judgement";
 import { maintenanceInWords } from "../../../components/cluster/maintenanceInWords";
 import { maintenanceOrder } from "../../../components/cluster/maintenanceOrder";
-import { latestRound, type Reports } from "../../../components/cluster/maintenanceProgress";
+import { latestRound, type Progress } from "../../../components/cluster/maintenanceProgress";
 import { clusterType } from "../../../components/pulumi/clusterTypes";
 import { nameInUrn } from "../../../components/pulumi/nameInUrn";
 import { masterType } from "../../../components/pulumi/nodeTypes";
@@ -83,6 +83,7 @@ describe("resources of a round of maintenance", () => {
     it("wait longer for a host that reboots, and tell new hosts the generation", () => {
         assert.equal(inputsOf("w1-resume").connection.dialErrorLimit, 130);
         assert.match(inputsOf("w1-join").create, /step join 2$/);
+        assert.match(inputsOf("first-master-found").create, /step found 2$/);
         assert.match(inputsOf("lb1-first-back-end").create, /step first-back-end 2$/);
     });
 
@@ -103,13 +104,14 @@ describe("resources of a round of maintenance", () => {
 
 describe("preview of a round of maintenance", () => {
     const all = ["e1", "e2", "e3", "m1", "m2", "m3", "w1", "w2", "w3", "lb", "lb1", "lb2"];
-    const stateOf = (joined: string[], reports: Record<string, string> = {}): Reports =>
-        new Map([
-            ...joined.flatMap((name) =>
-                ["join", "join-etcd", "back-ends"].map((step): [string, string] => [`${name}-${step}`, ""]),
-            ),
-            ...Object.entries(reports).map(([name, report]): [string, string] => [`${name}-resume`, report]),
-        ]);
+    const stateOf = (joined: string[], resumed: Record<string, string> = {}, others = {}): Progress => {
+        const joins = joined.flatMap((name) =>
+            ["join", "join-etcd", "back-ends"].map((step) => [`${name}-${step}`, ""]),
+        );
+        const turns = Object.entries(resumed).map(([name, report]) => [`${name}-resume`, report]);
+        const reports = { ...Object.fromEntries([...joins, ...turns]), ...others };
+        return { reports: new Map(Object.entries(reports)), isRecovered: false };
+    };
     const everywhere = (report: string) => Object.fromEntries(all.map((name) => [name, report]));
     const words = (changes: Partial<ClusterConfig>, state = stateOf(all), settings = {}) =>
         maintenanceInWords(
@@ -158,12 +160,25 @@ describe("preview of a round of maintenance", () => {
         assert.deepEqual(warnings({ ...onMasters, ...etcdOf(3), masters: [m1, m2] }), []);
     });
 
-    it("gives upgrade.before the same generation during a round and after it", () => {
+    it("says nothing if the run that creates the cluster is repeated", () => {
+        const reports = { "m1-join": "2 joined\n2035-01-01T00:00:00Z", "lb-first-back-end": "2 joined" };
+        assert.equal(words({}, stateOf(["m1", "lb"], {}, reports)), undefined);
+    });
+
+    it("counts all hosts after the state was lost", () => {
+        const found = words({}, { ...stateOf([]), isRecovered: true });
+        assert.match(found?.round ?? "", /m1, m2, m3 .*; then lb\. Hosts that have had this round .* skip it\.$/);
+        assert.equal(found?.warnings.length, 1);
+    });
+
+    it("gives upgrade.before the same generation during a round, after it, and if it is taken back", () => {
         const hosts = maintenanceOrder(planCluster(smallCluster())).flatMap((group) => group.hosts);
-        assert.equal(latestRound(hosts, 2, stateOf(all, everywhere("1 patched"))), 2);
-        assert.equal(latestRound(hosts, 2, stateOf(all, everywhere("2 patched"))), 2);
+        const ran = (report: string, last: string) => stateOf(all, everywhere(report), { "maintenance-before": last });
+        assert.equal(latestRound(hosts, 2, ran("1 patched", "1")), 2);
+        assert.equal(latestRound(hosts, 2, ran("2 patched", "2")), 2);
+        assert.equal(latestRound(hosts, 1, ran("1 patched", "2")), 2);
         assert.equal(latestRound(hosts, 2, stateOf([])), 0);
-        assert.equal(latestRound(hosts, 2, stateOf(all, everywhere("2 joined"))), 0);
+        assert.equal(latestRound(hosts, 2, ran("2 joined", "")), 0);
     });
 
     it("is named by check-plan, which lets it pass", () => {
