@@ -103,6 +103,7 @@ export const subjects: Record<string, string[]> = {
     loadBalancersOnMasters: ["hosts/lib/load-balancer", "components/loadBalancer"],
     maintenance: maintenanceCode,
     maintenanceWithCommands: maintenanceCode,
+    operations: [...maintenanceCode, "cli/defragment", "cli/recover", "components/hostFiles/authentication.ts"],
     mistakes: ["hosts/step", "hosts/lib/core", "hosts/lib/node/retained-data.sh", "components/ssh"],
     newestVersion: [...upgradeCode, "hosts/steps/found.sh", "hosts/steps/join.sh"],
     oldVersions: [...upgradeCode, "hosts/lib/adoption", "hosts/lib/etcd"],

@@ -55,6 +55,7 @@ export const scenarios: Record<string, string> = {
     secrets: "No secret is in a process, a log or the plain state. A stolen worker is revoked",
     cisProfile: "Switch `profile: cis` on and off",
     oidc: "Add and remove `oidc`. Log in at a real issuer with a stand-in for kubelogin, also with `profile: cis` and through a proxy. Wrong and stopped issuers",
+    operations: "Add `oidc`, patch and reboot all hosts, defragment etcd and recover a lost state, while clients write",
     lostState:
         "Recover a lost state with `profile: cis`, a virtual IP address and add-ons. Destroy the former stack, grow and upgrade",
     lostStateExternalEtcd:
