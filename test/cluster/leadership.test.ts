@@ -4,13 +4,16 @@ import { LabCluster } from "../support/lab/labCluster";
 
 const moves = 30;
 
-/** Prepares a leadership transfer with hosts/lib/etcd/leadership.sh. Unlike in a step, clients still send requests. */
-const handOver = `
+/** Moves the leadership with hosts/lib/etcd/leadership.sh. A step stops the leader's API server before; this pauses it. */
+const handOver = (overridden: string) => `
     set -euo pipefail
     export STEP_LIB=/usr/local/lib/kubeadm-ha/lib STEP_NAME=hand-over STEP_LOG=/var/log/kubeadm-ha/hand-over.log
-    . "$STEP_LIB/core/say.sh"
-    . "$STEP_LIB/etcd/etcd.sh"
-    . "$STEP_LIB/etcd/leadership.sh"`;
+    . "$STEP_LIB/etcd/leadership.sh"
+    ${overridden}
+    curl --silent http://127.0.0.1:2381/metrics | grep '^etcd_server_is_leader 1' || exit 0
+    trap 'pkill -CONT kube-apiserver' EXIT
+    pkill -STOP kube-apiserver
+    move_leadership_away`;
 
 describe("etcd leadership transfer @long", function () {
     this.timeout(900_000);
@@ -26,13 +29,14 @@ describe("etcd leadership transfer @long", function () {
     });
     after(() => cluster?.remove());
 
-    it("loses no write that a member forwards to the leader", async () => {
+    it("loses none of the writes that members forward to the leader", async () => {
         const byEtcd = lostIn(await underMoves("hold_back_writes() { :; }"));
         const byUs = lostIn(await underMoves(""));
         console.log(`      (writes lost in ${moves} hand-overs, by etcd alone and here:`);
         console.log(
             `      at the successor ${byEtcd.successor} : ${byUs.successor}, at others ${byEtcd.other} : ${byUs.other})`,
         );
+        assert.ok(byEtcd.successor + byEtcd.other > 0, "the load is too light to lose a write");
         assert.deepEqual(byUs, { successor: 0, other: 0 });
     });
 
@@ -44,9 +48,7 @@ describe("etcd leadership transfer @long", function () {
         return underLoad(cluster.kubeconfigFile(), servers, async () => {
             for (let round = 0; round < moves / 2; round++) {
                 for (const master of masters) {
-                    await cluster.lab.ssh(master, "bash -s", {
-                        stdin: `${handOver}\n${overridden}\nmove_leadership_away`,
-                    });
+                    await cluster.lab.ssh(master, "bash -s", { stdin: handOver(overridden) });
                 }
             }
             // etcd reports a write that it has dropped after 7 seconds.
@@ -55,12 +57,7 @@ describe("etcd leadership transfer @long", function () {
     }
 });
 
-/**
- * Counts the lost writes by the API server that received them. A leader reports a dropped write at once, so it can be
- * repeated.
- */
+/** Counts the failed writes by the API server that received them. */
 function lostIn([m1, m2, m3]: LoadReport[]): { successor: number; other: number } {
-    const timedOut = ({ failures }: LoadReport) =>
-        failures.filter((words) => words.includes("request timed out")).length;
-    return { successor: timedOut(m1) + timedOut(m2), other: m3.failures.length };
+    return { successor: m1.failures.length + m2.failures.length, other: m3.failures.length };
 }

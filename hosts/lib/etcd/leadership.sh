@@ -10,7 +10,8 @@ readonly lib_leadership=1
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/etcd/etcd.sh"
 
-# A transfer fails if the successor's last acknowledgement waits behind a blocked write. So it is tried three times.
+# The successor's messages share one connection, so none passes a blocked write. If that is an acknowledgement, the
+# transfer fails, and is tried again. The last try spares the successor. So does each try if it needs this member's vote.
 move_leadership_away() {
   local try own other moved=0
   for try in 1 2 3; do
@@ -22,8 +23,8 @@ move_leadership_away() {
     other=$(voters 'healthy|alarm' "$own" | sed -n '1s/ .*//p')
     [ -n "$other" ] || return "$moved"
     [ "$try" != 1 ] || say "hands over etcd's leadership to member $other"
-    # If the successor needs this member's vote, its request would wait behind a blocked write.
-    [ "$(voters 'healthy|alarm' "$own" | wc -l)" -lt "$(quorum_of "$(voters . | wc -l)")" ] || hold_back_writes
+    hold_back_writes "$other"
+    [ "$try" = 3 ] || ! others_are_a_quorum "$own" || hold_back_successor
     if transfer_leadership "$other"; then moved=0; else moved=1; fi
     let_writes_pass
     [ "$moved" = 1 ] || break
@@ -38,6 +39,8 @@ own_id_if_leader() {
   [ "$own" != "$(sed -n 's/^"Leader" : //p' <<<"$status")" ] || printf %x "$own"
 }
 
+others_are_a_quorum() { [ "$(voters 'healthy|alarm' "$1" | wc -l)" -ge "$(quorum_of "$(voters . | wc -l)")" ]; }
+
 # curl is faster than etcdctl in its container, but needs etcd's gRPC gateway. After curl's timeout (status 28), the block
 # has ended, and a second request would meet all the writes that have waited.
 transfer_leadership() {
@@ -47,26 +50,34 @@ transfer_leadership() {
     || { [ $? != 28 ] && run etcdctl move-leader "$1"; }
 }
 
-# Blocks packets above 200 bytes from the other members and from clients on other hosts. The write of a Kubernetes object
-# is larger. Raft's acknowledgements, votes and heartbeats are smaller, and the transfer needs them. If this step is
-# interrupted, the kernel ends the block. With etcd's default election timeout, a leader that hears no quorum has stepped
-# down by then. Without nft, a write may be lost.
+# hold_back_writes SUCCESSOR: blocks packets above 200 bytes from clients on other hosts, and from all members but that
+# one. The write of a Kubernetes object is larger; Raft's acknowledgements, votes and heartbeats are smaller. If this
+# step is interrupted, the kernel ends the block. With etcd's default election timeout, a leader that hears no quorum has
+# stepped down by then. If blocking is not possible (no nft, IPv6), a write may be lost.
 hold_back_writes() {
+  local successor
   command -v nft >/dev/null || return 0
+  successor=$(awk -v id=" $1" '" " $1 == id { split($4, peer, "[/:]+"); print peer[2] }' <<<"$probed_members")
   run nft --file - <<RULES || return 0
 add table inet kubeadm_ha_etcd
 delete table inet kubeadm_ha_etcd
 table inet kubeadm_ha_etcd {
   set peers { type inet_service; flags timeout; elements = { 2380 timeout 2500ms } }
   set clients { type inet_service; flags timeout; elements = { 2379 timeout 2500ms } }
+  set spared { type ipv4_addr; elements = { $successor } }
   chain input {
     type filter hook input priority filter - 10; policy accept
-    iif != lo meta length > 200 tcp sport @peers drop
+    iif != lo meta length > 200 tcp sport @peers ip saddr != @spared drop
     iif != lo meta length > 200 tcp dport @clients drop
   }
 }
 RULES
-  sleep 0.05 # the writes that have arrived are in the log
+  sleep 0.05 # the successor has acknowledged the writes that came before
+}
+
+hold_back_successor() {
+  run nft --file - <<<'flush set inet kubeadm_ha_etcd spared' || return 0
+  sleep 0.02 # its writes that have arrived are in the log
 }
 
 # TCP doubles its pause with each try. This member must run until the blocked writes have come again, to forward them.

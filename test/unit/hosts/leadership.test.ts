@@ -23,7 +23,7 @@ describe("handover of etcd's leadership", () => {
             sleep() { echo waits; }
             probe_members() { ${probed}; }
             etcdctl() { if [ "$1" = endpoint ]; then printf '"MemberID" : 10\\n"Leader" : 10\\n'; else echo "$*"; fi; }
-            nft() { case $1 in --file) echo blocks ;; delete) echo unblocks ;; esac; }
+            nft() { case $1 in --file) grep -q '^flush' && echo 'blocks m2' || echo blocks ;; delete) echo unblocks ;; esac; }
             curl() { echo transfers; set -- "\${statuses[@]}"; statuses=("\${@:2}"); return "$1"; }
             move_leadership_away || echo fails`;
         const { stdout, stderr } = host.run(["etcd/leadership"], script);
@@ -31,22 +31,23 @@ describe("handover of etcd's leadership", () => {
         return stdout.trim().split("\n");
     }
 
-    const oneTry = ["blocks", "waits", "transfers", "unblocks", "waits"];
+    const oneTry = ["blocks", "waits", "blocks m2", "waits", "transfers", "unblocks", "waits"];
+    const sparingSuccessor = ["blocks", "waits", "transfers", "unblocks", "waits"];
 
     it("blocks writes only during the transfer, and waits for them afterwards", () => {
         assert.deepEqual(handOver([0]), oneTry);
     });
 
     it("uses etcdctl if etcd has no gRPC gateway", () => {
-        assert.deepEqual(handOver([22]), ["blocks", "waits", "transfers", "move-leader b", "unblocks", "waits"]);
+        assert.deepEqual(handOver([22]), [...oneTry.slice(0, -2), "move-leader b", "unblocks", "waits"]);
     });
 
     it("blocks writes again for another try after a timeout", () => {
         assert.deepEqual(handOver([28, 0]), [...oneTry, ...oneTry]);
     });
 
-    it("blocks nothing if the successor needs this member's vote", () => {
-        assert.equal(handOver([0], members("dead"))[0], "transfers");
+    it("spares a successor that needs this member's vote", () => {
+        assert.deepEqual(handOver([0], members("dead")), sparingSuccessor);
     });
 
     it("fails if etcd does not answer after a failed transfer", () => {
@@ -54,7 +55,7 @@ describe("handover of etcd's leadership", () => {
         assert.deepEqual(handOver([28], once), [...oneTry, "fails"]);
     });
 
-    it("gives up after three tries", () => {
-        assert.deepEqual(handOver([28, 28, 28]), [...oneTry, ...oneTry, ...oneTry, "fails"]);
+    it("spares the successor in the third try, and then gives up", () => {
+        assert.deepEqual(handOver([28, 28, 28]), [...oneTry, ...oneTry, ...sparingSuccessor, "fails"]);
     });
 });
