@@ -34,8 +34,14 @@ export async function recoverState({ agreed, say, stack }: CommandOptions): Prom
     const { plan } = hosts;
     const objects = addonObjects(plan);
     say("Asks the hosts of the stack file …");
-    const members = checkedMembers(await askOwnership(hosts, objects), earlier && [earlier.formerId, earlier.id]);
+    const asked = await askOwnership(hosts, objects.all);
     if (earlier) {
+        // By now, the stack file may have hosts that have not joined yet.
+        const joined = asked.filter((host) => "silent" in host || host.answer.role.length > 0);
+        const members = checkedMembers(joined.some(({ role }) => role === "master") ? joined : asked, [
+            earlier.formerId,
+            earlier.id,
+        ]);
         const left = members.filter(({ answer }) => answer.id[0] !== earlier.id);
         say(`The stack ${stack.name} has the cluster's keys already.`);
         if (left.length > 0) {
@@ -48,7 +54,8 @@ export async function recoverState({ agreed, say, stack }: CommandOptions): Prom
         return takeOver(hosts, left, earlier, say);
     }
 
-    const found = foundCluster(plan, configOfStack(settings).config.encryption, members);
+    const members = checkedMembers(asked);
+    const found = foundCluster(plan, configOfStack(settings).config.encryption, objects.network, members);
     say(inWords(stack.name, plan, found));
     if (!(await agreed())) {
         say("Nothing was changed.");
@@ -63,10 +70,11 @@ export async function recoverState({ agreed, say, stack }: CommandOptions): Prom
         hosts: members.filter(({ role }) => role !== "load-balancer").map(({ name }) => name),
         until: masters.flatMap(({ answer }) => answer.until).sort()[0],
         routerId: router ? Number(router) : undefined,
-        fieldManagers: fieldManagers(api, objects),
+        fieldManagers: fieldManagers(api, objects.all),
         releases: [...new Set(api.release)],
     };
-    const { endpoint, kubernetesVersion } = plan;
+    const { kubernetesVersion } = plan;
+    const [endpoint] = api.endpoint;
     const outputs = { clusterName: stack.name, endpoint, kubernetesVersion, ...kept };
     const { name: project } = parse(readFileSync("Pulumi.yaml", "utf8")) as { name: string };
     stack.changeState((present) => {
@@ -80,9 +88,11 @@ export async function recoverState({ agreed, say, stack }: CommandOptions): Prom
     return takeOver(hosts, members, { id, formerId }, say);
 }
 
-function inWords(stack: string, plan: ClusterPlan, { members, masters, kept, unlisted }: FoundCluster): string {
+function inWords(stack: string, plan: ClusterPlan, { members, masters, api, kept, unlisted }: FoundCluster): string {
     const keys = [plan.pki.external ? [] : "CAs", "service-account key", kept.encryption ? "encryption keys" : []];
     const notes = [
+        api.endpoint[0] !== plan.endpoint &&
+            `'pulumi up' changes the endpoint to ${plan.endpoint}, as the stack file says.`,
         plan.snapshots.s3 &&
             "Snapshots that are in S3 now need the former key, which no host has. New ones get a new key.",
         plan.etcd.topology === "external" && !plan.pki.external && `${lostEtcdKey}.`,
@@ -90,7 +100,7 @@ function inWords(stack: string, plan: ClusterPlan, { members, masters, kept, unl
         unlisted.length > 0 && `Workers that the stack file does not list stay as they are: ${unlisted.join(", ")}`,
     ];
     return [
-        `Takes the cluster at ${plan.endpoint}, with Kubernetes ${plan.kubernetesVersion}, into the stack ${stack}:`,
+        `Takes the cluster at ${api.endpoint[0]}, with Kubernetes ${plan.kubernetesVersion}, into the stack ${stack}:`,
         "",
         `1. Reads from ${masters[0].name}, and stores encrypted in the state: ${keys.flat().join(", ")}.`,
         `2. Gives a new cluster id to ${namesOf(members)}.`,

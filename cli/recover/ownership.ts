@@ -15,7 +15,7 @@ const facts = [
     ...(["role", "name", "id", "ca", "version", "router"] as const),
     // Masters. `digest` is "DIGEST  FILE", and `key` has the names of the encryption keys.
     ...(["etcd", "adopted", "externalCa", "generation", "until", "digest", "etcdServers"] as const),
-    ...(["audit", "key", "encrypted"] as const),
+    ...(["endpoint", "audit", "key", "encrypted"] as const),
     // Masters whose API server answers: "NAME ROLE …", "KIND NAMESPACE NAME MANAGERS", "NAMESPACE/NAME".
     ...(["node", "object", "release"] as const),
 ] as const;
@@ -49,21 +49,38 @@ export function askOwnership(
 }
 
 /** The objects that the stack applies, other than those of Helm releases. */
-export function addonObjects(plan: ClusterPlan): KubernetesObject[] {
+export interface AddonObjects {
+    network: KubernetesObject[];
+    /** Those of the network, too. */
+    all: KubernetesObject[];
+}
+
+export function addonObjects(plan: ClusterPlan): AddonObjects {
     const { cni, podSubnet } = plan.network;
     const network = cni === "flannel" ? flannel({ podSubnet, pluginOnHosts: false }) : networkManifest(plan)?.objects;
-    return [...(network ?? []), ...[...addonManifests(plan).values()].flatMap(({ objects }) => objects)];
+    const listed = [...addonManifests(plan).values()].flatMap(({ objects }) => objects);
+    return { network: network ?? [], all: [...(network ?? []), ...listed] };
 }
 
 /** The managers with which Pulumi has applied these objects, and the labels of Nodes. */
-export function fieldManagers({ object: lines }: Ownership, objects: KubernetesObject[]): Record<string, string> {
-    const entries = lines.flatMap((line) => {
+export function fieldManagers(answer: Ownership, objects: KubernetesObject[]): Record<string, string> {
+    const entries = inCluster(answer, objects).flatMap(({ object, managers }) => {
+        const manager = managers.find((one) => one.startsWith("pulumi-kubernetes-"));
+        return manager ? [[nameOf(object), manager]] : [];
+    });
+    return Object.fromEntries(entries);
+}
+
+/** The Nodes, and those of these objects that the cluster has. */
+export function inCluster(
+    { object: lines }: Ownership,
+    objects: KubernetesObject[],
+): { object: KubernetesObject; managers: string[] }[] {
+    return lines.flatMap((line) => {
         const [kind, namespace, name, managers = ""] = line.split(/\s+/);
-        const manager = managers.split(",").find((one) => one.startsWith("pulumi-kubernetes-"));
         const isIt = ({ kind: other, metadata }: KubernetesObject): boolean =>
             other === kind && metadata.name === name && ["<none>", metadata.namespace ?? "default"].includes(namespace);
         const object = kind === "Node" ? { apiVersion: "v1", kind, metadata: { name } } : objects.find(isIt);
-        return manager && object ? [[nameOf(object), manager]] : [];
+        return object ? [{ object, managers: managers.split(",") }] : [];
     });
-    return Object.fromEntries(entries);
 }

@@ -1,3 +1,6 @@
+import type { Chart } from "../../components/addons/chart";
+import { cilium } from "../../components/addons/cilium";
+import type { KubernetesObject } from "../../components/addons/manifest";
 import { keyOrder } from "../../components/hostFiles/encryptionConfiguration";
 import { etcdEndpoints, lostMembers, memberEndpoint } from "../../components/hostFiles/etcdEndpoints";
 import type { Asked } from "../../components/hostReport/askHosts";
@@ -5,7 +8,7 @@ import type { ClusterPlan } from "../../config/clusterPlan";
 import type { KeptSettings } from "../../config/newClusterDefaults";
 import type { ClusterConfig } from "../../config/schema/cluster";
 import { newest } from "../../config/upgradePolicy";
-import type { Ownership } from "./ownership";
+import { inCluster, type Ownership } from "./ownership";
 
 /** A host in one of its roles, with its answer. */
 export type Member = Extract<Asked<Ownership>, { answer: Ownership }>;
@@ -49,7 +52,7 @@ export function checkedMembers(asked: Asked<Ownership>[], ids?: (string | undefi
             }
             return id.length === 0 || known.includes(id[0])
                 ? []
-                : `${name} belongs to another stack than ${ids ? "this one" : "the other hosts"}: its cluster id is ${id[0]}. Check its address.`;
+                : `${name} belongs to another stack than ${ids ? "this one" : "the other hosts"}: its cluster id is ${id[0]}. Check its address.${ids ? "" : " If an earlier recovery has reached only some hosts, run it again in its stack; if that is gone, remove /var/lib/kubeadm-ha/cluster-id on this host."}`;
         }),
     );
     return members;
@@ -58,9 +61,15 @@ export function checkedMembers(asked: Asked<Ownership>[], ids?: (string | undefi
 /**
  * Checks that a new stack with this file can continue the cluster.
  * @param given the stack file's `encryption`, which the plan does not tell from `false` if it is not set
+ * @param network the objects of its pod network
  * @throws Error with all reasons
  */
-export function foundCluster(plan: ClusterPlan, given: ClusterConfig["encryption"], members: Member[]): FoundCluster {
+export function foundCluster(
+    plan: ClusterPlan,
+    given: ClusterConfig["encryption"],
+    network: KubernetesObject[],
+    members: Member[],
+): FoundCluster {
     const masters = members.filter(({ role }) => role === "master");
     const rotating = members.filter(({ answer }) => answer.ca.length > 1).map(({ name }) => name);
     if (rotating.length > 0) {
@@ -87,6 +96,7 @@ export function foundCluster(plan: ClusterPlan, given: ClusterConfig["encryption
     refuse([
         ...disagreements(masters),
         ...otherSettings(plan, members, masters[0].answer),
+        ...otherNetwork(plan, network, api as Ownership),
         ...otherEncryption(encryption as ClusterPlan["encryption"], masters),
         ...[...unlisted("master").map((name) => `master ${name}`), ...unlistedMembers(plan, masters)].map(
             (what) => `The stack file lacks the ${what}. List it; if it will not come back, with 'lost: true'.`,
@@ -143,6 +153,22 @@ function otherSettings(plan: ClusterPlan, members: Member[], master: Ownership):
             ([setting, has, wanted]) =>
                 `${setting} is ${has} in the cluster, and ${wanted} in the stack file. Set it to what the cluster has.`,
         );
+}
+
+/** Other stacks compare the add-on with that in their state. */
+function otherNetwork(plan: ClusterPlan, objects: KubernetesObject[], api: Ownership): string[] {
+    const { cni } = plan.network;
+    const hasRelease = ({ namespace = "kube-system", name }: Chart): boolean =>
+        api.release.includes(`${namespace}/${name}`);
+    const has =
+        cni === "cilium"
+            ? hasRelease(cilium(plan))
+            : inCluster(api, objects).some(({ object }) => objects.includes(object));
+    return has || cni === "none"
+        ? []
+        : [
+              "The cluster does not have the pod network of the stack file, and two do not work together. Set network.cni to the add-on that it has, or to none.",
+          ];
 }
 
 /** In an interrupted phase of a rotation, only some masters have the configured keys. `pulumi up` continues it. */

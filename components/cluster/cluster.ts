@@ -314,7 +314,6 @@ export class KubeadmCluster extends pulumi.ComponentResource {
             },
             child,
         );
-        recovery?.record(this, [...resources, ...this.addons.podNetwork]);
         if (plan.maintenance) {
             const components = [...masters, ...workers, ...loadBalancers.all, ...(etcd?.members ?? [])];
             const progress = checked.then(async ({ state }) => ({
@@ -324,6 +323,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
             const after = [...resources, ...this.addons.podNetwork];
             maintainHosts({ ...context, maintenance: plan.maintenance, components, progress, after }, this);
         }
+        recovery?.record(this, [...resources, ...this.addons.podNetwork]);
         const guarded = [...resources, ...this.addons.podNetwork];
         guardDeletion({ ...context, on: on.host, resources: guarded, protect: plan.protect }, child);
         // Settings that the masters have refused must not become the ones that later runs insist on.

@@ -38,6 +38,7 @@ tell_node() {
 }
 
 tell_master() {
+  tell endpoint setting host ENDPOINT
   tell etcd setting host ETCD
   tell adopted setting host ADOPTED
   tell externalCa setting host EXTERNAL_CA

@@ -54,9 +54,10 @@ describe("a cluster whose state is lost @long", function () {
         assert.deepEqual(cluster.stack.plan(), []);
     });
 
-    it("is left alone by the former stack, even by its 'pulumi destroy'", async () => {
+    it("is left alone by the former stack, which removes a worker and is destroyed", async () => {
         withLostState(cluster.stack, lost, () => {
-            assert.match(cluster.stack.command("snapshot").stderr, /belongs to another cluster of kubeadm-ha/);
+            declare(from, { changed: "before", removed: "before" }, []);
+            assert.match(cluster.stack.up().output, /step departures failed: this host belongs to another cluster/);
             const { output } = cluster.stack.pulumi(["destroy", "--yes", "--skip-preview", "--continue-on-error"]);
             assert.match(output, /m1: now belongs to another cluster, and is left unchanged/);
         });
@@ -73,7 +74,7 @@ describe("a cluster whose state is lost @long", function () {
             cluster.kubectl("get", object, `--output=jsonpath={${path}}`, ...more);
         const onNewMaster = `--server=https://${cluster.lab.host("m3").address}:6443`;
         assert.equal(atob(get("secret/kept", ".data.word", onNewMaster)), "unmistakable");
-        assert.equal(get("configmap/words", ".data"), '{"changed":"after"}');
+        assert.equal(get("configmap/words", ".metadata.labels"), '{"changed":"after"}');
         assert.deepEqual(
             [get("node/w1", ".metadata.labels.changed"), get("node/w1", ".metadata.labels.removed")],
             ["after", ""],
@@ -91,13 +92,13 @@ describe("a cluster whose state is lost @long", function () {
         assert.deepEqual(cluster.stack.plan(), []);
     });
 
-    /** @param words the data of a manifest, the labels of the worker, and a value of a chart */
-    function declare(version: string, words: Record<string, string>): void {
+    /** @param words the labels of an add-on and of the worker, and a value of a chart */
+    function declare(version: string, words: Record<string, string>, workers = ["w1"]): void {
         const { lab, stack, masters } = cluster;
         const manifest = join(stack.folder, "words.yaml");
         writeFileSync(
             manifest,
-            JSON.stringify({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "words" }, data: words }),
+            JSON.stringify({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "words", labels: words } }),
         );
         const { greeting, kinds, sample } = addonFiles(stack.folder);
         stack.configure({
@@ -105,7 +106,7 @@ describe("a cluster whose state is lost @long", function () {
                 kubernetesVersion: version,
                 packages: { source: "bundle", url: `file:///media/kubeadm-ha/${version}` },
                 profile: "cis",
-                workers: [{ name: "w1", host: lab.host("w1").address, labels: words }],
+                workers: workers.map((name) => ({ name, host: lab.host(name).address, labels: words })),
                 loadBalancer: undefined,
                 loadBalancers: ["lb", "lb2"].map((name) => ({ name, host: lab.host(name).address })),
                 virtualIp: { address: lab.host("lb").address.replace(/\d+$/, "100"), failover: "relaxed" },

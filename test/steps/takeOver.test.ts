@@ -1,5 +1,11 @@
 import { strict as assert } from "node:assert";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { type Ownership, ownershipOf } from "../../cli/recover/ownership";
+import { projectFolder } from "../../toolchain/projectState";
 import { assertConsistsOf, assertRefused } from "../support/steps/checks";
+import type { Cluster } from "../support/steps/cluster";
+import { versions } from "../support/steps/configs";
 import { describeChange } from "../support/steps/describeChange";
 import { afterSteps, oneMaster, onStacked, situation } from "../support/steps/situations";
 import type { Step } from "../support/steps/steps";
@@ -72,11 +78,57 @@ describe("a host that a new stack has taken over", function () {
         await assertRefused(await joined(), [takeOver("m1", "0c")], /now belongs to another stack/);
     });
 
+    it("refuses the former stack's maintenance if it is only a load balancer", async () => {
+        const cluster = await joined();
+        await cluster.run(takeOver("lb", formerId, "load-balancer"));
+        for (const name of ["back-ends", "patch", "resume", "survey"]) {
+            await assertRefused(cluster, [step("lb", name, ["1"], `#cluster ${formerId}\n#last\n`)], /another cluster/);
+        }
+    });
+
     it("has an id for each role", async () => {
         const cluster = await joined();
         await cluster.run(takeOver("m1", formerId, "load-balancer"));
         assert.equal(cluster.host("m1").read(idFile), `${formerId}\n`);
         const removal = step("m1", "remove-load-balancer", [], `#cluster ${formerId}\n#last\n`);
         assert.match(await cluster.run(removal), /is left unchanged/);
+    });
+});
+
+describe("what 'recover --state' asks a host", function () {
+    this.timeout(120_000);
+
+    function ask(cluster: Cluster, host: string, role: string): Ownership {
+        const folder = cluster.host(host);
+        const script = readFileSync(join(projectFolder, "hosts/discover/ownership.sh"), "utf8");
+        // The stand-ins are on the test's PATH, and the steps' user cannot write to a folder of the test's.
+        folder.write(
+            "scripts/ownership.sh",
+            folder.relocate(script.replace(/ PATH=\S+/, "").replace("/../lib", "/lib")),
+        );
+        return ownershipOf(cluster.shell(host, `bash $HOST_ROOT/scripts/ownership.sh <<<${role}`));
+    }
+
+    it("is answered by a master whose API server is down, without a key and without a change", async () => {
+        const cluster = await joined();
+        cluster.switchOff("m1");
+        const before = cluster.save();
+        const answer = ask(cluster, "m1", "master");
+        const { role, name, id, version, etcd, endpoint, node } = answer;
+        assert.deepEqual(
+            [role, name, id, version, etcd, endpoint, node],
+            [["master"], ["m1"], [formerId], [versions.old], ["stacked"], ["192.0.2.10:6443"], []],
+        );
+        assert.deepEqual([answer.ca.length, answer.digest.length, answer.until.length], [1, 8, 1]);
+        assert.doesNotMatch(JSON.stringify(answer), /KEY/);
+        assert.deepEqual(
+            cluster.changes(before).filter((path) => !path.startsWith("m1/scripts/")),
+            [],
+        );
+    });
+
+    it("has no role for a host that has not joined, or is no load balancer", async () => {
+        const cluster = await joined();
+        assert.deepEqual([ask(cluster, "m2", "master").role, ask(cluster, "m1", "load-balancer").role], [[], []]);
     });
 });

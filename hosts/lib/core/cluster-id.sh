@@ -41,9 +41,14 @@ role_of_step() {
   case $1 in
     install-load-balancer | first-back-end | departures | back-ends | remove-load-balancer) echo load-balancer ;;
     virtual-ip | leave-virtual-ip | add-peer | remove-peer) echo load-balancer ;;
-    survey | patch | resume) if grep -qsxF "${CLUSTER_ID:-}" "$cluster_id_folder/load-balancer"; then echo load-balancer; else echo node; fi ;; # they run on both
+    survey | patch | resume) if is_meant_for_load_balancer; then echo load-balancer; else echo node; fi ;; # they run on both
     *) echo node ;;
   esac
+}
+
+# Without a node, the load balancer's id decides, even if it is not that of the step.
+is_meant_for_load_balancer() {
+  grep -qsxF "${CLUSTER_ID:-}" "$cluster_id_folder/load-balancer" || [[ -e $cluster_id_folder/load-balancer && ! -e $cluster_id_folder/node ]]
 }
 
 carried_cluster_id() { cat "$cluster_id_folder/$(cluster_id_role)" 2>/dev/null || true; }
@@ -63,7 +68,7 @@ refuse_other_cluster_id() {
   local way="set 'reset: true' on it"
   if [ "$(cluster_id_role)" != node ]; then way="run '/usr/local/lib/kubeadm-ha/step remove-load-balancer </dev/null' on it"; fi
   ! carries_other_cluster_id || die "this host belongs to another cluster of kubeadm-ha (its cluster id is $(carried_cluster_id), this cluster's is $CLUSTER_ID)" \
-    "check the host's address; if you have renamed the component or the project, undo that or add an alias; if Pulumi's state was lost, run 'recover --state' in an empty stack, and from then on use only that one (docs/lost-state.md); if the state was restored from a backup without the id, remove $cluster_id_folder/$(cluster_id_role) on it; if the other cluster no longer exists, $way"
+    "check the host's address; if you have renamed the component or the project, undo that or add an alias; if Pulumi's state was lost, run 'recover --state' (docs/lost-state.md), or run it again if this stack comes from it; if another stack has taken the cluster over, use only that one; if the state was restored from a backup without the id, remove $cluster_id_folder/$(cluster_id_role) on it; if the other cluster no longer exists, $way"
 }
 
 # refuse_other_load_balancer CA: compares the CAs. A load balancer of version 0.1.0 has its cluster's CA, but no cluster

@@ -25,14 +25,18 @@ function asked(answers: Answers = {}, config = smallCluster()): Member[] {
     return placesOf(planCluster(config)).map(({ name, role, address }) => {
         const common = `role=${role}\nname=${name}\nid=0a\nca=c1\n${role === "load-balancer" ? "" : "version=1.37.2\n"}`;
         const nodes = ["m1 master", "m2 master", "m3 master", "w1 worker"].map((node) => `node=${node} True\n`);
-        const ofMaster = role === "master" ? `etcd=stacked\ndigest=d1  ca.key\n${nodes.join("")}` : "";
+        const ofMaster =
+            role === "master"
+                ? `etcd=stacked\ndigest=d1  ca.key\nobject=Namespace <none> kube-flannel\n${nodes.join("")}`
+                : "";
         return { name, role, address, answer: { ...ownershipOf(common + ofMaster), ...answers[name] } };
     });
 }
 
 function found(answers: Answers = {}, changes: Partial<ClusterConfig> = {}) {
     const config = smallCluster(changes);
-    return foundCluster(planCluster(config), config.encryption, checkedMembers(asked(answers, config)));
+    const plan = planCluster(config);
+    return foundCluster(plan, config.encryption, addonObjects(plan).network, checkedMembers(asked(answers, config)));
 }
 
 describe("recover --state", () => {
@@ -51,6 +55,8 @@ describe("recover --state", () => {
         ["a forgotten external CA", /pki\.external is set in the cluster/, onMasters({ externalCa: ["yes"] })],
         ["a forgotten adoption", /adopt is true in the cluster/, onMasters({ adopted: ["yes"] })],
         ["another topology", /etcd\.topology is stacked in the cluster/, {}, external],
+        ["a second pod network", /does not have the pod network/, onMasters({ object: ["Node <none> m1 <none>"] })],
+        ["Cilium beside flannel", /does not have the pod network/, {}, { network: { cni: "cilium" } }],
         ["a cluster that is down", /No API server answers/, onMasters({ node: [] })],
         ["an unlisted master", /lacks the master m4/, { m1: { node: ["m4 master True"] } }],
         [
@@ -107,7 +113,7 @@ describe("recover --state", () => {
 
     it("finds the field managers of add-ons and labels", () => {
         const objects = [
-            ...addonObjects(planCluster(smallCluster())),
+            ...addonObjects(planCluster(smallCluster())).all,
             { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "plain" } },
         ];
         const lines = [
