@@ -9,7 +9,7 @@ import { complete, type Outcome, runStep } from "../hostSteps";
 import { type ClusterHosts, clusterKey, configOfStack, hostsOfStack } from "../stack/clusterHosts";
 import type { HostInState } from "../stack/clusterInState";
 import { type ReadFiles, readKeys } from "./keysOnHosts";
-import { addonObjects, askOwnership, fieldManagers } from "./ownership";
+import { addonObjects, askOwnership, fieldManagers, releasesIn } from "./ownership";
 import { checkedMembers, type FoundCluster, foundCluster, type Member } from "./ownershipCheck";
 import type { CommandOptions } from "./recover";
 import { earlierRecovery, recoveredState } from "./recoveredState";
@@ -71,7 +71,6 @@ export async function recoverState({ agreed, say, stack }: CommandOptions): Prom
         until: masters.flatMap(({ answer }) => answer.until).sort()[0],
         routerId: router ? Number(router) : undefined,
         fieldManagers: fieldManagers(api, objects.all),
-        releases: [...new Set(api.release)],
     };
     const { kubernetesVersion } = plan;
     const [endpoint] = api.endpoint;
@@ -82,7 +81,15 @@ export async function recoverState({ agreed, say, stack }: CommandOptions): Prom
         if (earlierRecovery(present, stack.name)) {
             throw new Error("Another run of this command has written the state meanwhile. Run it again.");
         }
-        return recoveredState(present, { project, stack: stack.name, id, outputs, facts, secrets });
+        return recoveredState(present, {
+            project,
+            stack: stack.name,
+            id,
+            outputs,
+            facts,
+            secrets,
+            releases: releasesIn(api, plan),
+        });
     });
     say("The state has the cluster's keys.");
     return takeOver(hosts, members, { id, formerId }, say);

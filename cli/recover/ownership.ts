@@ -1,3 +1,4 @@
+import { cilium } from "../../components/addons/cilium";
 import { flannel } from "../../components/addons/flannel";
 import { addonManifests } from "../../components/addons/loadManifest";
 import { type KubernetesObject, nameOf } from "../../components/addons/manifest";
@@ -69,6 +70,25 @@ export function fieldManagers(answer: Ownership, objects: KubernetesObject[]): R
         return manager ? [[nameOf(object), manager]] : [];
     });
     return Object.fromEntries(entries);
+}
+
+/** A Helm release that the stack file has. */
+export interface Release {
+    /** The end of its resource's name, after "CLUSTER-addons-" (components/addons/addons.ts). */
+    resource: string;
+    name: string;
+    namespace: string;
+}
+
+/** Those that the cluster has. */
+export function releasesIn({ release: present }: Ownership, plan: ClusterPlan): Release[] {
+    const charts = [
+        ...(plan.network.cni === "cilium" ? [{ ...cilium(plan), resource: "network" }] : []),
+        ...plan.addons.filter(({ chart }) => chart).map((addon) => ({ ...addon, resource: `listed-${addon.name}` })),
+    ];
+    return charts
+        .map(({ resource, name, namespace = "kube-system" }) => ({ resource, name, namespace }))
+        .filter(({ name, namespace }) => present.includes(`${namespace}/${name}`));
 }
 
 /** The Nodes, and those of these objects that the cluster has. */

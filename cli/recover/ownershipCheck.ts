@@ -1,5 +1,3 @@
-import type { Chart } from "../../components/addons/chart";
-import { cilium } from "../../components/addons/cilium";
 import type { KubernetesObject } from "../../components/addons/manifest";
 import { keyOrder } from "../../components/hostFiles/encryptionConfiguration";
 import { etcdEndpoints, lostMembers, memberEndpoint } from "../../components/hostFiles/etcdEndpoints";
@@ -8,7 +6,7 @@ import type { ClusterPlan } from "../../config/clusterPlan";
 import type { KeptSettings } from "../../config/newClusterDefaults";
 import type { ClusterConfig } from "../../config/schema/cluster";
 import { newest } from "../../config/upgradePolicy";
-import { inCluster, type Ownership } from "./ownership";
+import { inCluster, type Ownership, releasesIn } from "./ownership";
 
 /** A host in one of its roles, with its answer. */
 export type Member = Extract<Asked<Ownership>, { answer: Ownership }>;
@@ -158,11 +156,9 @@ function otherSettings(plan: ClusterPlan, members: Member[], master: Ownership):
 /** Other stacks compare the add-on with that in their state. */
 function otherNetwork(plan: ClusterPlan, objects: KubernetesObject[], api: Ownership): string[] {
     const { cni } = plan.network;
-    const hasRelease = ({ namespace = "kube-system", name }: Chart): boolean =>
-        api.release.includes(`${namespace}/${name}`);
     const has =
         cni === "cilium"
-            ? hasRelease(cilium(plan))
+            ? releasesIn(api, plan).some(({ resource }) => resource === "network")
             : inCluster(api, objects).some(({ object }) => objects.includes(object));
     return has || cni === "none"
         ? []

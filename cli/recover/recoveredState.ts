@@ -3,6 +3,7 @@ import { type RecoveredFacts, type RecoveredValues, recoveredNames, stashType } 
 import { clusterType, foundingType } from "../../components/pulumi/clusterTypes";
 import { nameInUrn } from "../../components/pulumi/nameInUrn";
 import { dependencies } from "../../package.json";
+import type { Release } from "./ownership";
 
 /** The fields that are read or written here of a resource in the JSON of `pulumi stack export`. */
 interface Resource {
@@ -12,6 +13,7 @@ interface Resource {
     id?: string;
     parent?: string;
     provider?: string;
+    deletedWith?: string;
     inputs?: Record<string, unknown>;
     outputs?: Record<string, unknown>;
 }
@@ -21,6 +23,7 @@ interface Exported {
 }
 
 const stackType = "pulumi:pulumi:Stack";
+const addonsType = "kubeadm:index:Addons";
 const idType = "random:index/randomUuid:RandomUuid";
 
 export interface NewState {
@@ -29,9 +32,11 @@ export interface NewState {
     stack: string;
     id: string;
     /** The stack's outputs, from which the program takes the settings that a cluster keeps. */
-    outputs: Record<string, unknown>;
+    outputs: { endpoint: string; [name: string]: unknown };
     facts: RecoveredFacts;
     secrets: RecoveredValues;
+    /** Default: none. */
+    releases?: Release[];
 }
 
 /**
@@ -66,7 +71,10 @@ export function earlierRecovery(exported: string, stack: string): { id: string; 
  * have the form in which the engine writes them (test/fixtures). `pulumi stack import` encrypts the secrets.
  * @param exported JSON of `pulumi stack export`, of an empty stack
  */
-export function recoveredState(exported: string, { project, stack, id, outputs, facts, secrets }: NewState): string {
+export function recoveredState(
+    exported: string,
+    { project, stack, id, outputs, facts, secrets, releases = [] }: NewState,
+): string {
     const urn = (types: string[], name: string): string =>
         `urn:pulumi:${stack}::${project}::${types.join("$")}::${name}`;
     const component = (types: string[], name: string, parent?: Resource): Resource => ({
@@ -97,6 +105,31 @@ export function recoveredState(exported: string, { project, stack, id, outputs, 
         inputs: { input },
         outputs: { input, output: input },
     });
+    const addons = component([clusterType, addonsType], `${stack}-addons`, cluster);
+    const settings = {
+        version: dependencies["@pulumi/kubernetes"],
+        clusterIdentifier: `${stack}-addons`,
+        kubeconfig: kubeconfigWithoutUser(outputs.endpoint),
+    };
+    const kubernetes = {
+        ...custom([clusterType, addonsType, "pulumi:providers:kubernetes"], `${stack}-addons`, addons),
+        inputs: settings,
+        outputs: settings,
+    };
+    // Helm refuses to install a release again, and Pulumi's import would write its values to the state in plain text.
+    // Source: pulumi-kubernetes, provider/pkg/provider/helm_release.go, checkpointRelease
+    const release = ({ resource, name, namespace }: Release): Resource => ({
+        ...custom(
+            [clusterType, addonsType, "kubernetes:helm.sh/v3:Release"],
+            `${stack}-addons-${resource}`,
+            addons,
+            kubernetes,
+        ),
+        id: `${namespace}/${name}`,
+        inputs: { name, namespace },
+        outputs: { name, namespace, __inputs: asSecret({ name, namespace }) },
+        deletedWith: uuid.urn,
+    });
     const state = JSON.parse(exported) as Exported;
     state.deployment.resources = [
         root,
@@ -107,8 +140,20 @@ export function recoveredState(exported: string, { project, stack, id, outputs, 
         { ...uuid, id, outputs: { id, result: id } },
         stash(recoveredNames(stack).facts, facts),
         ...Object.entries(secrets).map(([name, value]) => stash(name, asSecret(value))),
+        ...(releases.length > 0 ? [addons, kubernetes, ...releases.map(release)] : []),
     ];
     return JSON.stringify(state);
+}
+
+/** Until `pulumi up` has set the real one. Without any, the provider would use the user's own cluster. */
+function kubeconfigWithoutUser(endpoint: string): string {
+    return JSON.stringify({
+        apiVersion: "v1",
+        kind: "Config",
+        clusters: [{ name: "recovered", cluster: { server: `https://${endpoint}` } }],
+        contexts: [{ name: "recovered", context: { cluster: "recovered" } }],
+        "current-context": "recovered",
+    });
 }
 
 /** Source: Pulumi's sdk/go/common/apitype/core.go, SecretV1 */

@@ -33,7 +33,7 @@ export class Recovery extends RecoveredKeys {
     }
 
     /**
-     * Takes over the objects and releases of add-ons. An object keeps its field manager: otherwise, a later change would
+     * Takes over the objects of add-ons. An object keeps its field manager: otherwise, a later change would
      * conflict with that of the lost stack, and a removed field would stay.
      * Source: pulumi-kubernetes, provider/pkg/provider/provider.go, fieldManagerName; pkg/await/await.go, Creation
      */
@@ -41,13 +41,10 @@ export class Recovery extends RecoveredKeys {
         if (type === "pulumi:providers:kubernetes") {
             return { props: { ...props, upsertExistingObjects: "true" }, opts };
         }
-        if (type === "kubernetes:helm.sh/v3:Release") {
-            const id = `${props.namespace}/${props.name}`;
-            return this.isPending && this.facts.releases.includes(id)
-                ? { props, opts: { ...opts, import: id } }
-                : undefined;
-        }
-        const manager = type.startsWith("kubernetes:") && this.facts.fieldManagers[nameOf(props as KubernetesObject)];
+        const manager =
+            type.startsWith("kubernetes:") &&
+            props.metadata &&
+            this.facts.fieldManagers[nameOf(props as KubernetesObject)];
         if (!manager) {
             return undefined;
         }

@@ -15,8 +15,6 @@ export interface RecoveredFacts {
     routerId?: number;
     /** Managers of the fields that the lost stack has applied, by `nameOf` the object. */
     fieldManagers: Record<string, string>;
-    /** Helm releases: "NAMESPACE/NAME". */
-    releases: string[];
 }
 
 /** PEM, by the path below /etc/kubernetes/pki. Certificates of an external etcd have the names of their resources. */

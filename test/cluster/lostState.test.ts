@@ -1,5 +1,5 @@
 import { strict as assert } from "node:assert";
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { addonFiles } from "../support/addonFiles";
 import { loseState, recoverAndUp, recoverState, runningOn, withLostState } from "../support/lab/lostState";
@@ -45,7 +45,10 @@ describe("a cluster whose state is lost @long", function () {
             assert.match(cluster.stack.planAsDiff(), /No host joins or leaves/);
             const output = recoverAndUp(cluster.stack);
             assert.match(output, /refuse the former stack from then on: w1\n/);
-            assert.doesNotMatch(output + cluster.stack.stateFile(), new RegExp(`PRIVATE KEY|${password}`));
+            assert.doesNotMatch(
+                [output, ...cluster.stack.stateFiles().map((file) => readFileSync(file, "utf8"))].join(),
+                new RegExp(`PRIVATE KEY|${password}`),
+            );
         });
         const ids = new Set(await onHosts("cat /var/lib/kubeadm-ha/cluster-id/*"));
         assert.deepEqual([ids.size, ids.has(formerId)], [1, false]);

@@ -16,7 +16,7 @@ export const pkiOnMasters: RecoveredPki = {
     "sa.pub": createPublicKey(testCa.privateKey).export({ type: "spki", format: "pem" }) as string,
 };
 
-export const recoveredFacts: RecoveredFacts = { hosts: ["m1", "m2", "m3", "w1"], fieldManagers: {}, releases: [] };
+export const recoveredFacts: RecoveredFacts = { hosts: ["m1", "m2", "m3", "w1"], fieldManagers: {} };
 
 /** The secrets of a cluster with encryption, by the names of their Stashes. */
 export function recoveredSecrets(cluster: string, pki = pkiOnMasters): RecoveredValues {

@@ -1,7 +1,7 @@
 import { strict as assert } from "node:assert";
 import { generateKeyPairSync } from "node:crypto";
 import { readKeys } from "../../../cli/recover/keysOnHosts";
-import { addonObjects, fieldManagers, type Ownership, ownershipOf } from "../../../cli/recover/ownership";
+import { addonObjects, fieldManagers, type Ownership, ownershipOf, releasesIn } from "../../../cli/recover/ownership";
 import { checkedMembers, foundCluster, type Member } from "../../../cli/recover/ownershipCheck";
 import { earlierRecovery, recoveredState } from "../../../cli/recover/recoveredState";
 import { encryptionConfiguration } from "../../../components/hostFiles/encryptionConfiguration";
@@ -129,6 +129,18 @@ describe("recover --state", () => {
         });
     });
 
+    it("finds the releases of the stack file, and no others", () => {
+        const addons = ["installed", "new"].map((name) => ({
+            name,
+            chart: `oci://example.com/${name}`,
+            version: "1.0.0",
+        }));
+        const answer = ownershipOf("release=kube-system/installed\nrelease=other/new\n");
+        assert.deepEqual(releasesIn(answer, planCluster(smallCluster({ addons }))), [
+            { resource: "listed-installed", name: "installed", namespace: "kube-system" },
+        ]);
+    });
+
     describe("reads", () => {
         const read = (answers: Answers, changes: Partial<ClusterConfig>, files: Record<string, string> = {}) =>
             readKeys("prod", planCluster(smallCluster(changes)), found(answers, changes), async (host, paths) => {
@@ -200,7 +212,7 @@ describe("recover --state", () => {
                 project: "p",
                 stack: "prod",
                 id: "0b",
-                outputs: {},
+                outputs: { endpoint: "" },
                 facts,
                 secrets,
             });
