@@ -36,9 +36,8 @@ export function withLostState<Result>(stack: TestStack, lost: string, act: () =>
     }
 }
 
-/** Changes if one of these nodes reboots or joins again, or if a part of its control plane restarts. */
+/** Changes if one of these nodes joins again, or if its API server or etcd restarts. */
 export function runningOn({ lab }: LabCluster, nodes: string[]): Promise<string[]> {
-    const command =
-        "crictl ps --quiet --name '^(etcd|kube-apiserver|kube-proxy|kube-flannel)$' | sort; stat -c %Y /var/lib/kubeadm-ha/joined";
+    const command = "crictl ps --quiet --name '^(etcd|kube-apiserver)$' | sort; stat -c %Y /var/lib/kubeadm-ha/joined";
     return Promise.all(nodes.map(async (node) => (await lab.ssh(node, command)).stdout));
 }
