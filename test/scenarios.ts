@@ -33,7 +33,7 @@ export const scenarios: Record<string, string> = {
     dualStack: "Pods, Services and DNS in IPv4 and IPv6, SSH over IPv6, a reboot, and a worker that leaves",
     leadership: "etcd's leadership moves while clients write",
     defragment: "Defragment etcd while clients write and while it is full, and raise the quota of a full etcd",
-    defragmentExternalEtcd: "Defragment an external etcd while clients write, and raise its quota while it is full",
+    defragmentExternalEtcd: "The same with external etcd",
     recover: "Restore a snapshot, and recover from a lost quorum",
     snapshots: "Snapshots in S3, and the loss of all hosts",
     snapshotsOfExternalEtcd: "With external etcd: lost objects, all masters lost, and all members lost",

@@ -64,15 +64,12 @@ export function describeQuota(title: string, { lab, masters, members, etcd }: To
             }
         });
 
-        // No clients move during the alarm, so the topologies differ too little for a second run.
-        if (!etcd) {
-            it("accepts writes again after the alarm NOSPACE and a defragmentation", async () => {
-                await fillEtcd(cluster, members[0], "history");
-                assert.throws(() => cluster.kubectl("create", "configmap", "first"), /database space exceeded/);
-                assert.match(defragmentOrThrow(cluster), /has cleared the alarm NOSPACE/);
-                cluster.kubectl("create", "configmap", "first");
-            });
-        }
+        it("accepts writes again after the alarm NOSPACE and a defragmentation", async () => {
+            await fillEtcd(cluster, members[0], "history");
+            assert.throws(() => cluster.kubectl("create", "configmap", "first"), /database space exceeded/);
+            assert.match(defragmentOrThrow(cluster), /has cleared the alarm NOSPACE/);
+            cluster.kubectl("create", "configmap", "first");
+        });
 
         it("gets a higher quota from 'pulumi up' while its data fills it", async () => {
             await fillEtcd(cluster, members[0], "data");
