@@ -70,6 +70,9 @@ export async function recoverState({ agreed, say, stack }: CommandOptions): Prom
         hosts: members.filter(({ role }) => role !== "load-balancer").map(({ name }) => name),
         until: masters.flatMap(({ answer }) => answer.until).sort()[0],
         routerId: router ? Number(router) : undefined,
+        rounds: Object.fromEntries(
+            members.map(({ name, answer }) => [name, Number.parseInt(answer.round[0] ?? "0", 10)]),
+        ),
         fieldManagers: fieldManagers(api, objects.all),
     };
     const { kubernetesVersion } = plan;

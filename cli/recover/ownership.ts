@@ -14,6 +14,8 @@ const script = "discover/ownership.sh";
 const facts = [
     // All hosts of a cluster. `ca` has a digest of each trusted CA, `version` also the target of an unfinished upgrade.
     ...(["role", "name", "id", "ca", "version", "router"] as const),
+    // Hosts that have had a round of maintenance, or have joined with one: "GENERATION …".
+    "round",
     // Masters. `digest` is "DIGEST  FILE", and `key` has the names of the encryption keys.
     ...(["etcd", "adopted", "externalCa", "generation", "until", "digest", "etcdServers"] as const),
     ...(["endpoint", "audit", "key", "encrypted"] as const),

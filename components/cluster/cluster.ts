@@ -318,7 +318,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
             const components = [...masters, ...workers, ...loadBalancers.all, ...(etcd?.members ?? [])];
             const progress = checked.then(async ({ state }) => ({
                 reports: reportsInState(state, name, await resolved(init.id.result)),
-                isRecovered: recovery?.isPending ?? false,
+                recovered: recovery?.isPending ? recovery.facts.rounds : undefined,
             }));
             const after = [...resources, ...this.addons.podNetwork];
             maintainHosts({ ...context, maintenance: plan.maintenance, components, progress, after }, this);

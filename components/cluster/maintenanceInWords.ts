@@ -29,7 +29,6 @@ export function maintenanceInWords(
     });
     const patches = packages === "upgrade" ? "upgrades the packages of hosts, and " : "";
     const reboots = reboot === "always" ? "reboots each host" : "reboots each host that needs it";
-    const unknown = progress.isRecovered ? " Hosts that have had this round before the state was lost skip it." : "";
     const due = groups.flatMap(({ hosts }) => hosts);
     const memberRole = { stacked: "master", external: "etcd", existing: undefined }[plan.etcd.topology];
     const members = memberRole === "etcd" ? plan.etcdHosts : plan.masters;
@@ -44,7 +43,7 @@ export function maintenanceInWords(
             "etcd has fewer than three members: the API is down while one of them reboots",
     ];
     return {
-        round: `Maintenance round ${generation} ${patches}${reboots}: ${turns.join("; then ")}.${unknown}`,
+        round: `Maintenance round ${generation} ${patches}${reboots}: ${turns.join("; then ")}.`,
         warnings: outages.filter(Boolean).map((words) => `${words}. Pods on other hosts continue to run.`),
     };
 }

@@ -4,8 +4,8 @@ import type { MaintainedHost } from "../hostFiles/maintenanceSettings";
 export interface Progress {
     /** The stdout of the cluster's commands, by their names without the cluster's: "m1-resume". */
     reports: Map<string, string>;
-    /** Whether `recover --state` has filled the state, which does not have the steps of the running hosts yet. */
-    isRecovered: boolean;
+    /** The generations that `recover --state` has found on the hosts, while the state does not have their steps yet. */
+    recovered?: Record<string, number>;
 }
 
 /** The step after which a host is in use, and the one before that reports the generation that it has joined with. */
@@ -17,10 +17,10 @@ const joins = {
 };
 
 /** Whether a host has its turn in this run, as far as the state tells. The host's own markers decide. */
-export function isDue({ name, role }: MaintainedHost, generation: number, { reports, isRecovered }: Progress): boolean {
+export function isDue({ name, role }: MaintainedHost, generation: number, { reports, recovered }: Progress): boolean {
     const [inUse, joined, resumed] = [...joins[role], "resume"].map((step) => reports.get(`${name}-${step}`));
-    const last = Number(/^(\d+) (patched|joined)$/m.exec(resumed ?? joined ?? "")?.[1] ?? 0);
-    return (isRecovered || inUse !== undefined) && last < generation;
+    const last = Number(/^(\d+) (patched|joined)$/m.exec(resumed ?? joined ?? "")?.[1] ?? recovered?.[name] ?? 0);
+    return (inUse ?? recovered?.[name]) !== undefined && last < generation;
 }
 
 /** The last round in which a host was patched; 0 if there was none. @param report of hosts/steps/resume.sh */

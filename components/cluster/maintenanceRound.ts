@@ -33,7 +33,7 @@ export function maintainHosts(args: MaintenanceRoundArgs, cluster: pulumi.Resour
     const components = new Map(args.components.map((component) => [component.config.name, component]));
     const all = groups.flatMap(({ hosts }) => hosts);
     // The cluster's outputs report a failed check of the state.
-    const known = progress.catch((): Progress => ({ reports: new Map(), isRecovered: false }));
+    const known = progress.catch((): Progress => ({ reports: new Map() }));
     const round = pulumi.output(
         known.then((found) => {
             announce(args, found, cluster);

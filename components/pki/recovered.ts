@@ -13,6 +13,8 @@ export interface RecoveredFacts {
     until?: string;
     /** VRRP's virtual router id. */
     routerId?: number;
+    /** The last `maintenance.generation` of each host, also of load balancers; 0 if it had none. */
+    rounds?: Record<string, number>;
     /** Managers of the fields that the lost stack has applied, by `nameOf` the object. */
     fieldManagers: Record<string, string>;
 }

@@ -24,6 +24,7 @@ tell_load_balancer() {
   tell name setting load-balancer NODE_NAME
   tell id cat "$cluster_id_folder/load-balancer"
   tell ca certificate_ids /var/lib/kubeadm-ha/roster.ca
+  tell round cat /var/lib/kubeadm-ha/last-maintenance-of-load-balancer
   tell router sed -n 's/^ *virtual_router_id //p' /etc/kubeadm-ha/keepalived.conf
 }
 
@@ -35,6 +36,7 @@ tell_node() {
   if [ -e "$master_pki/ca.crt" ]; then tell ca certificate_ids "$master_pki/ca.crt"; else tell ca marked_cluster; fi
   tell version installed_version
   tell version begun_version
+  tell round cat /var/lib/kubeadm-ha/last-maintenance
 }
 
 tell_master() {

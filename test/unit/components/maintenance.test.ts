@@ -110,7 +110,7 @@ describe("preview of a round of maintenance", () => {
         );
         const turns = Object.entries(resumed).map(([name, report]) => [`${name}-resume`, report]);
         const reports = { ...Object.fromEntries([...joins, ...turns]), ...others };
-        return { reports: new Map(Object.entries(reports)), isRecovered: false };
+        return { reports: new Map(Object.entries(reports)) };
     };
     const everywhere = (report: string) => Object.fromEntries(all.map((name) => [name, report]));
     const words = (changes: Partial<ClusterConfig>, state = stateOf(all), settings = {}) =>
@@ -165,10 +165,11 @@ describe("preview of a round of maintenance", () => {
         assert.equal(words({}, stateOf(["m1", "lb"], {}, reports)), undefined);
     });
 
-    it("counts all hosts after the state was lost", () => {
-        const found = words({}, { ...stateOf([]), isRecovered: true });
-        assert.match(found?.round ?? "", /m1, m2, m3 .*; then lb\. Hosts that have had this round .* skip it\.$/);
+    it("names the hosts that were left when the state was lost", () => {
+        const found = words({}, { ...stateOf([]), recovered: { m1: 2, m2: 2, m3: 1, lb: 0 } });
+        assert.match(found?.round ?? "", /: m3; then lb\.$/);
         assert.equal(found?.warnings.length, 1);
+        assert.equal(words({}, { ...stateOf([]), recovered: { m1: 2, lb: 2 } }), undefined);
     });
 
     it("gives upgrade.before the same generation during a round, after it, and if it is taken back", () => {
