@@ -59,7 +59,7 @@ export const scenarios: Record<string, string> = {
     lostState:
         "Recover a lost state with `profile: cis`, a virtual IP address and add-ons. Destroy the former stack, grow and upgrade",
     lostStateExternalEtcd:
-        "Recover a lost state with external etcd and `runner: command`. Rotate the CAs, and add a member",
+        "Recover a lost state with external etcd and `runner: command`. Sign with new CAs, and add a member",
     adopt: "Adopt one master and a worker, grow to five masters, and remove the adopted one",
     adoptOthers: "Adopt three masters, or an earlier Kubernetes version. Interrupt an adoption, and undo it",
     adoptContainerd: "Adopt a cluster with containerd 1.7",
