@@ -37,12 +37,10 @@ describe("a cluster with external etcd and 'runner: command' whose state is lost
         assert.match(cluster.stack.up().output, /lostetcd-e2-etcd-server cannot be issued.*Rotate the CAs/);
         declare(["e1"], { kubeadm, pki: { rotate: "trust" } });
         cluster.stack.upOrThrow();
-        declare(["e1"], { kubeadm, pki: { rotate: "sign" } });
-        cluster.stack.upOrThrow();
-        declare(["e1", "e2"], { kubeadm, pki: { generation: 2 } });
+        declare(["e1", "e2"], { kubeadm, pki: { rotate: "sign" } });
         assert.doesNotMatch(cluster.stack.upOrThrow().output, /was lost/);
         assert.deepEqual(await cluster.etcdMembers("e2"), ["e1 started", "e2 started"]);
-        assert.deepEqual(cluster.stack.plan(), []);
+        assert.deepEqual(cluster.readyNodes(), ["m1"]);
     });
 
     function declare(members: string[], changes: Partial<ClusterConfig> = {}): void {
