@@ -374,6 +374,7 @@ function planArgs(name: string, args: KubeadmClusterArgs) {
     const recovery = recovered && new Recovery(name, recovered);
     const planned = loggingRequests(authenticating(refusingRevokedNodes(planCluster(config, masterCount, name))));
     const plan = recovery?.withRouterId(planned) ?? planned;
+    recovery?.refuseNewEtcdMembers(plan);
     requireEtcdClientKey(plan, etcdClientKey);
     requireSecretAccessKey(plan, s3SecretAccessKey);
     const runnerName = chooseRunner(plan);

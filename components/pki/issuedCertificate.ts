@@ -2,7 +2,6 @@ import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
 import { caValidityHours } from "./certificateAuthority";
 import type { CaPair } from "./pkiSource";
-import { issuedEarlier } from "./recovered";
 
 /** Subject of a certificate. For Kubernetes it is the user and the group. */
 export interface Subject {
@@ -34,9 +33,8 @@ export class IssuedCertificate {
     constructor(name: string, args: IssuedCertificateArgs, opts: pulumi.CustomResourceOptions) {
         const { ca, subject, dnsNames, ipAddresses, uses } = args;
         if (ca.issued) {
-            const [certificate, privateKey] = issuedEarlier(ca.issued, name, ipAddresses ?? []);
-            this.certificate = pulumi.output(certificate);
-            this.privateKey = pulumi.secret(privateKey);
+            this.certificate = pulumi.output(ca.issued[`${name}.crt`]);
+            this.privateKey = pulumi.secret(ca.issued[`${name}.key`]);
             return;
         }
         const key = new tls.PrivateKey(`${name}-key`, { algorithm: "ECDSA", ecdsaCurve: "P256" }, opts);

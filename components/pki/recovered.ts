@@ -1,5 +1,8 @@
 import { X509Certificate } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
+import type { ClusterPlan } from "../../config/clusterPlan";
+import { nodeAddress } from "../../config/schema/nodeAddress";
+import { ConfigError } from "../../config/validation/configError";
 import { lastResourceOutputs } from "../pulumi/lastOutputs";
 import { nameInUrn } from "../pulumi/nameInUrn";
 
@@ -51,7 +54,7 @@ export class RecoveredKeys {
     protected readonly names: ReturnType<typeof recoveredNames>;
 
     constructor(
-        cluster: string,
+        private readonly cluster: string,
         protected readonly values: RecoveredValues,
     ) {
         this.names = recoveredNames(cluster);
@@ -68,6 +71,29 @@ export class RecoveredKeys {
         return this.kept(this.names.encryptionKey(generation), cluster);
     }
 
+    /**
+     * Runs before anything is registered: after an error, the engine still creates the resources that it knows.
+     * @throws ConfigError if a member of an external etcd needs a certificate from a CA whose key is lost
+     */
+    refuseNewEtcdMembers({ pki, etcdHosts, indexes }: ClusterPlan): void {
+        const files = this.values[this.names.pki(pki.generation)] as RecoveredPki | undefined;
+        if (!files || pki.external || pki.rotate === "sign") {
+            return;
+        }
+        const mistakes = etcdHosts
+            .filter((host) => {
+                const certificate = files[`${this.cluster}-${host.name}-etcd-server.crt`];
+                return !certificate || !new X509Certificate(certificate).checkIP(nodeAddress(host) as string);
+            })
+            .map(({ name }) => ({
+                path: `cluster.etcd.hosts[${indexes[name]}]`,
+                words: `is ${name}, which needs a new certificate. ${lostEtcdKey}`,
+            }));
+        if (mistakes.length > 0) {
+            throw new ConfigError(mistakes, this.cluster);
+        }
+    }
+
     private kept<Value>(name: string, parent: pulumi.Resource): Value | undefined {
         const value = this.values[name] as Value | undefined;
         if (value !== undefined) {
@@ -80,15 +106,3 @@ export class RecoveredKeys {
 /** What to do about the CA of an external etcd, whose key was on no host. */
 export const lostEtcdKey =
     "The key of etcd's CA was lost with the former state, so etcd gets no new member and no new certificate. Rotate the CAs to get a new key (docs/operations/ca-rotation.md)";
-
-/**
- * A certificate that a CA has issued before its key was lost, with its own key: PEM.
- * @throws RunError if there is none for these addresses
- */
-export function issuedEarlier(files: RecoveredPki, name: string, addresses: string[]): [string, string] {
-    const certificate = files[`${name}.crt`];
-    if (!certificate || !addresses.every((address) => new X509Certificate(certificate).checkIP(address))) {
-        throw new pulumi.RunError(`${name} cannot be issued. No host was changed. ${lostEtcdKey}.`);
-    }
-    return [certificate, files[`${name}.key`]];
-}

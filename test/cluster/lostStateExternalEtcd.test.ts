@@ -34,7 +34,7 @@ describe("a cluster with external etcd and 'runner: command' whose state is lost
 
     it("gets a new member of etcd once a new CA signs", async () => {
         declare(["e1", "e2"], { kubeadm });
-        assert.match(cluster.stack.up().output, /lostetcd-e2-etcd-server cannot be issued.*Rotate the CAs/);
+        assert.match(cluster.stack.up().output, /is e2, which needs a new certificate.*Rotate the CAs/s);
         declare(["e1"], { kubeadm, pki: { rotate: "trust" } });
         cluster.stack.upOrThrow();
         declare(["e1", "e2"], { kubeadm, pki: { rotate: "sign" } });

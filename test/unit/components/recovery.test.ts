@@ -3,7 +3,7 @@ import type { RecoveredFacts, RecoveredValues } from "../../../components/pki/re
 import type { ClusterConfig } from "../../../config/schema/cluster";
 import { revealed } from "../../../package/secrets";
 import { externalCa, hostKey, pairCluster, smallCluster } from "../../support/configs/examples";
-import { type Registered, register } from "../../support/engine/register";
+import { type Registered, register, registered } from "../../support/engine/register";
 import { testCa } from "../../support/pki/testCa";
 import { pkiOnMasters, recoveredEncryptionKey, recoveredFacts, recoveredSecrets } from "../../support/recoveredCluster";
 
@@ -76,7 +76,7 @@ describe("a recovered cluster", function () {
         assert.equal(annotations["pulumi.com/patchFieldManager"], "former");
     });
 
-    it("refuses a member of etcd whose certificate it cannot issue", async () => {
+    it("refuses a member of etcd whose certificate it cannot issue, before anything is registered", async () => {
         const { "etcd/ca.key": _, ...pki } = pkiOnMasters;
         const client = { "prod-pki-etcd-client.crt": testCa.certificate, "prod-pki-etcd-client.key": "key" };
         const config = smallCluster({
@@ -84,7 +84,8 @@ describe("a recovered cluster", function () {
         });
         await assert.rejects(
             recovered(config, {}, recoveredSecrets("prod", { ...pki, ...client })),
-            /prod-e1-etcd-server cannot be issued.*Rotate the CAs/,
+            /etcd\.hosts\[0\].*is e1, which needs a new certificate.*Rotate the CAs/s,
         );
+        assert.deepEqual(registered(), []);
     });
 });
