@@ -69,6 +69,8 @@ const earlierSoftware: Record<string, string[]> = {
     drift: [previousBundle],
     externalCa: [previousBundle],
     loadBalancersOnMasters: [previousBundle],
+    lostState: [previousBundle],
+    maintenanceWithCommands: ["lab-rootfs-dnf"],
     mistakes: ["bundle@1.36.3"],
     oldVersions: oldReleases.map(({ kubernetes }) => `bundle@${kubernetes}`),
     rhel: [previousBundle, "lab-rootfs-dnf"],
