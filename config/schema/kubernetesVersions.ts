@@ -6,7 +6,7 @@ export const oldestMinor = 31;
 export const newestMinor = 38;
 
 /** Minor versions with a release that has passed a test on a cluster. docs/tested.md names these releases. */
-export const testedMinors: number[] = [35, 36, 37];
+export const testedMinors: number[] = [33, 34, 35, 36, 37];
 
 /** Version in examples. */
 export const exampleVersion = "1.37.2";
