@@ -1,13 +1,16 @@
 import type { CompleteClusterConfig } from "../schema/cluster";
 import { nodeAddress } from "../schema/nodeAddress";
 import type { Mistake } from "./configError";
+import { quotaMistakes } from "./etcdQuota";
 import { isFile } from "./files";
 
 /** Finds settings that are invalid with the configured etcd. */
-export function etcdMistakes({ etcd, kubeadm, snapshots }: CompleteClusterConfig): Mistake[] {
+export function etcdMistakes(config: CompleteClusterConfig): Mistake[] {
+    const { etcd, kubeadm, snapshots } = config;
     return [
         ...settingsOfMasters(etcd.topology, kubeadm),
         ...topologyMistakes(etcd),
+        ...quotaMistakes(config),
         ...snapshotMistakes(etcd.topology, snapshots),
     ];
 }
