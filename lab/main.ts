@@ -22,7 +22,10 @@ function withOptions(command: Command): Command {
         "--debian <release>",
         `for 'up': Debian on hosts that are created (default: ${debianReleases[0]})`,
     );
-    const vm = new Option("--vm", "for 'up': hosts that are created are virtual machines with their own kernel; slow");
+    const vm = new Option(
+        "--vm",
+        "for 'up': the hosts that you name are created as virtual machines with their own kernel: slow, and only large enough for workers",
+    );
     return command
         .option("--lab <name>", 'a different lab than "dev", with its own addresses (default: $KUBEADM_HA_LAB)')
         .addOption(debian.choices(debianReleases.map(String)))

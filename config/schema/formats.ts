@@ -122,7 +122,7 @@ export const kubernetesVersion = form({
         }
         return minorOf(value) < oldestMinor
             ? `is older than 1.${oldestMinor}, the oldest version whose kubeadm supports the configuration API v1beta4`
-            : `is newer than 1.${newestMinor}, the newest version that this kubeadm-ha was tested with; update kubeadm-ha`;
+            : `is newer than 1.${newestMinor}, the newest version that this kubeadm-ha accepts; update kubeadm-ha`;
     },
     example: exampleVersion,
 })
