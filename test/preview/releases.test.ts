@@ -39,7 +39,7 @@ for (const version of releases) {
                 const file = join(cluster.stack.folder, "index.ts");
                 const program = readFileSync(file, "utf8");
                 const renamed = '"renamed", $1, { aliases: [{ name: "release" }] });';
-                writeFileSync(file, program.replace(/String\(clusterName\), (.*)\);/, renamed));
+                writeFileSync(file, program.replace(/(?<=new KubeadmCluster\()name, (.*)\);/, renamed));
                 const plan = told(cluster.stack.plan());
                 writeFileSync(file, program);
                 assert.match(plan, /^update \S+ renamed-w1-host/m);
