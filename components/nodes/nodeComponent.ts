@@ -7,14 +7,17 @@ import { stepTypes } from "../pulumi/pluginTypes";
 export class NodeComponent extends pulumi.ComponentResource {
     /** @param type one of components/pulumi/nodeTypes.ts */
     constructor(type: string, name: string, opts: pulumi.ComponentResourceOptions) {
-        const transformations = type === workerType ? [stepsMovedFrom(opts.parent)] : [];
+        const transformations = type === workerType ? [stepsMovedFrom(opts.parent?.urn)] : [];
         super(type, name, {}, pulumi.mergeOptions(opts, { transformations }));
         this.registerOutputs({});
     }
 }
 
-/** States before version 0.3.0 can have a worker's steps directly below the cluster. Without aliases, the worker would leave. */
-function stepsMovedFrom(parent: pulumi.Resource | undefined): pulumi.ResourceTransformation {
+/**
+ * States before version 0.3.0 can have a worker's steps directly below the cluster. Without aliases, the worker would leave.
+ * @param parent a URN: if an alias has the resource, the SDK searches all its fields, and so all workers, again and again
+ */
+function stepsMovedFrom(parent: pulumi.Output<pulumi.URN> | undefined): pulumi.ResourceTransformation {
     return (args) => {
         if (!stepTypes.includes(args.type)) {
             return undefined;

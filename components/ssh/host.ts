@@ -68,6 +68,8 @@ export interface HostArgs {
 export class Host {
     readonly runner: StepRunner;
     private readonly elevation: Elevation;
+    /** Stdin of a step without files. The steps share it, because Outputs are most of a large cluster's memory. */
+    private readonly noFiles: pulumi.Output<string>;
 
     constructor(
         readonly name: string,
@@ -75,6 +77,7 @@ export class Host {
     ) {
         this.runner = args.runner ?? pluginRunner;
         this.elevation = args.access.elevation(name);
+        this.noFiles = this.stdinOf([]);
     }
 
     /** The same host, for steps that try to log in for at least this long. */
@@ -133,7 +136,7 @@ export class Host {
      */
     hold(last: string, opts: pulumi.CustomResourceOptions, resource = this.resourceName("hold")): HostStep {
         const subject = `${this.name} ${last}`;
-        const commands = this.repeatable(this.run(`hold ${subject}`), this.stdinOf([]), `release ${subject}`);
+        const commands = this.repeatable(this.run(`hold ${subject}`), this.noFiles, `release ${subject}`);
         // A replaced hold is in force again before Pulumi deletes the other replaced resources, at the end of the run.
         return this.command(
             resource,
@@ -153,7 +156,7 @@ export class Host {
 
     /** Runs a step when its resource is deleted, and at no other time. `resource` is the full name. */
     onDelete(resource: string, step: string, opts: pulumi.CustomResourceOptions): HostStep {
-        const stdin = this.stdinOf([]);
+        const stdin = this.noFiles;
         return this.command(resource, { stdin, delete: this.run(step), lastStdin: stdin }, opts);
     }
 
@@ -164,7 +167,7 @@ export class Host {
             update: command,
             stdin,
             delete: last && this.run(last),
-            lastStdin: this.stdinOf([]),
+            lastStdin: this.noFiles,
         };
     }
 
@@ -216,7 +219,7 @@ export class Host {
 
     /** Runs a step when its command changes, but not when its resource is created. `resource` is the full name. */
     stepOfLiving(resource: string, update: string, opts: pulumi.CustomResourceOptions): HostStep {
-        return this.command(resource, { update: this.run(update), stdin: this.stdinOf([]) }, opts);
+        return this.command(resource, { update: this.run(update), stdin: this.noFiles }, opts);
     }
 
     private stdinOf(files: pulumi.Input<DeliveredFile[]>): pulumi.Output<string> {

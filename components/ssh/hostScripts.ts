@@ -104,11 +104,19 @@ export function libraryScripts(): string[] {
     return allScripts().filter((path) => path.startsWith("lib/"));
 }
 
+const scriptsOfWorkers = new Map<string, string[]>();
+
 /**
  * Paths of the scripts that a worker needs. There may be thousands of workers, and each gets them in every change.
  * Indented lines that read a library are skipped: they are conditional, and for other roles.
  */
 export function workerScripts(packages: ClusterPlan["packages"]["source"]): string[] {
+    const scripts = scriptsOfWorkers.get(packages) ?? findWorkerScripts(packages);
+    scriptsOfWorkers.set(packages, scripts);
+    return scripts;
+}
+
+function findWorkerScripts(packages: ClusterPlan["packages"]["source"]): string[] {
     const scripts = new Set<string>();
     const add = (script: string) => {
         if (!scripts.has(script)) {
