@@ -3,6 +3,7 @@ import { labRootfs } from "../lab/rootfs";
 import { labVmImage } from "../lab/vmImage";
 import { goPiece } from "./go";
 import { bundle, derivedBundles, earlierBundles } from "./kubernetes/bundle";
+import { conformanceSuite } from "./kubernetes/conformance/suite";
 import { kubernetesE2e } from "./kubernetes/kubernetesE2e";
 import { oldContainerd } from "./kubernetes/oldContainerd";
 import type { Piece } from "./piece";
@@ -25,6 +26,7 @@ export const pieces: Piece[] = [
     ...earlierBundles,
     ...derivedBundles,
     ...labRootfs.slice(1),
+    conformanceSuite,
     labVmImage,
     dnfRootfs,
     versitygw,
