@@ -1,9 +1,11 @@
-import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { projectFolder } from "../toolchain/projectState";
+import { labLimitOf } from "./conformance/labLimits";
+import { conformanceSubjects, recordedRun } from "./conformance/record";
 import { scenarios } from "./scenarios";
 import { mocha, type Stage } from "./stages";
+import { changedSince, git } from "./support/git";
 
 /** The last run of a test file on clusters, with its @long tests. */
 export interface LongTest {
@@ -135,6 +137,9 @@ export const subjects: Record<string, string[]> = {
 
 export const longTests = Object.keys(subjects);
 
+/** They download their images, unless CNI_FOLDER has them. */
+const needInternet = ["calico", "cilium"];
+
 /** Runs a test file in full, and records the result. */
 export function longTest(name: string): Stage {
     const path = pathOf(name);
@@ -165,29 +170,31 @@ export function recorded(): LongTest[] {
     return existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : [];
 }
 
-/** The tests that never ran in full, or whose subject has changed since, with the changed files. */
-export function staleTests(): Map<string, string[]> {
-    const results = new Map(recorded().map((result) => [result.name, result]));
-    const stale = new Map<string, string[]>();
-    for (const [name, paths] of Object.entries(subjects)) {
-        const commit = results.get(name)?.commit;
-        const changed = commit
-            ? git("diff", "--name-only", commit, "--", pathOf(name), ...paths)
-                  .split("\n")
-                  .filter(Boolean)
-            : ["(no result)"];
-        if (changed.length > 0) {
-            stale.set(name, changed);
+/**
+ * The tests that never ran in full, have failed, or whose subject has changed since, with the reasons. A test that needs
+ * the internet may have no result.
+ */
+export function staleTests(results = recorded(), conformance = recordedRun()): Map<string, string[]> {
+    const changed = (commit: string | undefined, paths: string[]) =>
+        commit ? changedSince(commit, paths) : ["(no result)"];
+    const reasons = Object.entries(subjects).map(([name, paths]): [string, string[]] => {
+        const result = results.find((one) => one.name === name);
+        if (!result && needInternet.includes(name)) {
+            return [name, []];
         }
-    }
-    return stale;
+        return [name, result?.failed ? ["(failed)"] : changed(result?.commit, [pathOf(name), ...paths])];
+    });
+    const failed = conformance?.notPassed.some((name) => !labLimitOf(name));
+    reasons.push(["test:conformance", failed ? ["(failed)"] : changed(conformance?.commit, conformanceSubjects)]);
+    return new Map(reasons.filter(([, words]) => words.length > 0));
 }
 
 /** All tests with their results as a Markdown table, for docs/tested.md. */
 export function resultTable(results: LongTest[]): string {
     const rows = Object.entries(scenarios).map(([name, scenario]) => {
         const result = results.find((one) => one.name === name);
-        return `| \`${name}\` | ${scenario} | ${result ? formatResult(result) : "none recorded | |"} |`;
+        const none = needInternet.includes(name) ? "not run: needs the internet" : "none recorded";
+        return `| \`${name}\` | ${scenario} | ${result ? formatResult(result) : `${none} | |`} |`;
     });
     return ["| name | scenario | result | writes | time |", "|---|---|---|---|---|", ...rows].join("\n");
 }
@@ -205,8 +212,4 @@ function record(result: LongTest): void {
 
 function pathOf(name: string): string {
     return join("test", "cluster", `${basename(name)}.test.ts`);
-}
-
-function git(...args: string[]): string {
-    return execFileSync("git", args, { cwd: projectFolder, encoding: "utf8" }).trim();
 }

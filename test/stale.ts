@@ -2,7 +2,9 @@ import { Command } from "commander";
 import { staleTests } from "./longTests";
 
 new Command("npm run test:stale --")
-    .description("Lists the cluster tests whose code has changed since they last ran in full.")
+    .description(
+        "Lists the cluster tests that have no result, have failed, or whose code has changed since they last ran in full.",
+    )
     .parse();
 for (const [name, changed] of staleTests()) {
     const more = changed.length > 3 ? `, and ${changed.length - 3} more` : "";

@@ -5,6 +5,7 @@ import { parse } from "yaml";
 import { planCluster } from "../../config/clusterPlan";
 import { configTable } from "../../config/schema/configTable";
 import { projectFolder } from "../../toolchain/projectState";
+import { recordedRun, resultInWords } from "../conformance/record";
 import { longTests, recorded, resultTable, subjects } from "../longTests";
 import { scenarios } from "../scenarios";
 import { codeIn, type Page, pages, readmeStackFile } from "../support/docs";
@@ -21,6 +22,10 @@ describe("documentation", () => {
 
     it("has the recorded results of the tests on clusters", () => {
         assertTable("tested.md", "results", resultTable(recorded()));
+    });
+
+    it("has the recorded result of the conformance cases", () => {
+        assertTable("conformance.md", "result", resultInWords(recordedRun()));
     });
 
     it("can name the tests on clusters whose code has changed", () => {
