@@ -85,8 +85,14 @@ tell_not_ready() {
 # some time. If etcd 3.7 restarts meanwhile, it contacts them again and again, and uses up to a core for that. So masters
 # that join at the same time wait for one another, but not for one that does not join.
 wait_for_earlier_masters() {
-  local name
-  for name in $(</run/kubeadm-ha/earlier-masters); do within 60 seldom is_voter "$name" || true; done
+  local name voting=''
+  for name in $(</run/kubeadm-ha/earlier-masters); do within 60 seldom votes "$name" || true; done
+}
+
+# votes NAME: asks etcd only if its last answer, in `voting`, lacks that member. Each question starts a process in a pod.
+votes() {
+  grep -qxF "$1" <<<"$voting" && return
+  voting=$(list_members | awk '$3 == "voter" { print $2 }') && grep -qxF "$1" <<<"$voting"
 }
 
 # A `leave` that was killed could not uncordon the node, and the user has put the host back into the configuration.
