@@ -6,7 +6,7 @@ const source = join(__dirname, "plugin.ts");
 if (existsSync(source)) {
     // For ps and pgrep.
     process.title = `node ${source}`;
-    require("tsx/cjs");
+    require("./loadTypeScript.js");
     require(source);
 } else {
     require("../dist/npm/package/plugin.js");

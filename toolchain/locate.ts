@@ -52,7 +52,7 @@ export function pulumiEnvironment(options: PulumiEnvironmentOptions = {}): NodeJ
         // Steps use the hosts' CPUs. Pulumi's default of four for each core is for work on this machine.
         PULUMI_PARALLEL: own.PULUMI_PARALLEL ?? "100",
         NODE_COMPILE_CACHE: own.NODE_COMPILE_CACHE ?? join(stateFolder(), "compiled"),
-        // The tests check types. Checking them again would cost seconds in every command.
+        // For programs that use ts-node, such as the examples. Checking their types would cost seconds in every command.
         PULUMI_NODEJS_TRANSPILE_ONLY: "true",
         // Keeps compiled files for the next command. By default they are in $TMPDIR, which is removed after each
         // command.

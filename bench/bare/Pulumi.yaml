@@ -3,4 +3,5 @@ description: Registers as many resources as the program that it is compared with
 runtime:
   name: nodejs
   options:
-    typescript: true
+    typescript: false
+    nodeargs: --require ../../package/loadTypeScript.js

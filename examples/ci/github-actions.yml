@@ -45,7 +45,6 @@ jobs:
           PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }} # or PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
           PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
           PULUMI_K8S_CLIENT_TIMEOUT: "2" # gives up on an unreachable API server after 2 seconds
-          PULUMI_NODEJS_TRANSPILE_ONLY: "true" # npm test checks the types
           TMPDIR: ${{ runner.temp }} # deleted after the job: the Kubernetes plugin leaves a kubeconfig there
 
       # Also runs after a failed preview: plan.json contains the reason.

@@ -19,7 +19,6 @@ preview:
     # Masked CI/CD variables of the project: PULUMI_CONFIG_PASSPHRASE, and PULUMI_BACKEND_URL or PULUMI_ACCESS_TOKEN.
     PULUMI_VERSION: 3.279.0
     PULUMI_K8S_CLIENT_TIMEOUT: "2" # gives up on an unreachable API server after 2 seconds
-    PULUMI_NODEJS_TRANSPILE_ONLY: "true" # npm test checks the types
   before_script:
     - curl -fsSL "https://get.pulumi.com/releases/sdk/pulumi-v$PULUMI_VERSION-linux-x64.tar.gz" | tar -xzC /opt
     - export PATH="/opt/pulumi:$PATH"
