@@ -35,7 +35,7 @@ export async function createAndGrow(say: Say, { rounds = 3 }: BenchOptions): Pro
                 "masters and two workers, with all nodes Ready. Grow: from three masters to five. The bundle is on " +
                 "the hosts' disks. The script is the best one that we could write by hand " +
                 "([bench/by-hand](../bench/by-hand)). It uses the same bundle and checksums, runs in parallel what " +
-                "can run in parallel, and has one shared SSH connection to each host. Goals: 0.90 × and 0.80 ×.",
+                "can run in parallel, and has one shared SSH connection to each host. Goals: 0.8 × and 0.85 ×.",
         ],
         tables: [{ titles: ["", "pulumi up", "script", "ratio"], rows: rowsOf(own, byHand) }],
         pictures: [picture("create", own, byHand), picture("grow", own, byHand)],

@@ -3,10 +3,12 @@ import { cpus, totalmem } from "node:os";
 import { join } from "node:path";
 import { Argument, Command, Option } from "commander";
 import { table } from "../cli/table";
+import { ensureTools } from "../toolchain/buildTools";
 import { inWords } from "../toolchain/duration";
 import { ensure, pulumiPieces } from "../toolchain/ensure";
 import { projectFolder } from "../toolchain/projectState";
 import { runMain } from "../toolchain/runMain";
+import { cpuShares } from "./cpuShares";
 import { createAndGrow } from "./createAndGrow";
 import { fromNothing } from "./fromNothing";
 import { joinWorkers } from "./joinWorkers";
@@ -15,6 +17,7 @@ import { pageOf } from "./page";
 import { preview } from "./preview";
 import type { Bench, BenchOptions, Section } from "./section";
 import { stateOfWorkers } from "./stateOfWorkers";
+import { status } from "./status";
 import { upgrade } from "./upgrade";
 import { upOfMany } from "./upOfMany";
 
@@ -24,14 +27,16 @@ const benches: Bench[] = [
         words: "create and grow on the lab's hosts, compared with a handwritten script",
         run: createAndGrow,
     },
+    { name: "cpu", words: "our share of the CPU time in a create", run: cpuShares },
     { name: "workers", words: "20 workers that join at once, compared with a handwritten script", run: joinWorkers },
     {
         name: "upgrade",
         words: "upgrade to the newest minor version, compared with kubeadm's documented sequence",
         run: upgrade,
     },
+    { name: "status", words: "status of seven hosts, compared with a login to each", run: status },
     { name: "noop", words: "pulumi up that changes nothing, compared with a program that does nothing", run: noop },
-    { name: "preview", words: "pulumi preview of 10 to 3,000 workers, compared with the same program", run: preview },
+    { name: "preview", words: "pulumi preview of 10 to 1,000 workers, compared with the same program", run: preview },
     { name: "state", words: "size of each worker's state, and of its parts", run: stateOfWorkers },
     {
         name: "up",
@@ -64,6 +69,7 @@ async function main(): Promise<void> {
     const { page, note, ...options } = program.parse().opts<BenchOptions & { page?: true; note?: string }>();
     const names = program.args;
     if (!page) {
+        ensureTools(["sshd", "ssh-keygen"]);
         await ensure(...pulumiPieces, "bundle", "lab-rootfs");
         for (const bench of benches.filter(({ name }) => names.length === 0 || names.includes(name))) {
             await runBench(bench, options);

@@ -25,7 +25,7 @@ interface Pair {
 }
 
 /** Measures `pulumi preview` of a new cluster and of an unchanged one, with growing numbers of workers. */
-export async function preview(say: Say, { rounds = 3, sizes = [10, 100, 1000, 3000] }: BenchOptions): Promise<Section> {
+export async function preview(say: Say, { rounds = 3, sizes = [10, 100, 1000] }: BenchOptions): Promise<Section> {
     const hosts = await StandInHosts.start();
     try {
         const counts = countsFor(hosts);
