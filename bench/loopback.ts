@@ -54,7 +54,7 @@ export class LoopbackStack {
         const state = JSON.parse(this.stack.export("--show-secrets"));
         const resources = state.deployment.resources as StateResource[];
         const own = resources
-            .filter(({ urn }) => urn.includes(`::bench-w${number}-`))
+            .filter(({ urn }) => `${urn}-`.includes(`::bench-w${number}-`))
             .map((one) => JSON.stringify(one));
         const names = new RegExp(`\\bw${number}\\b`, "g");
         const addresses = new RegExp(`\\b${workerAddress(number).replaceAll(".", "\\.")}\\b`, "g");
