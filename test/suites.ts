@@ -1,4 +1,3 @@
-import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { type BuildTool, ensureTools } from "../toolchain/buildTools";
 import { commandOnPath } from "../toolchain/commandOnPath";
@@ -8,6 +7,7 @@ import { pieceFolder } from "../toolchain/locate";
 import { projectFolder } from "../toolchain/projectState";
 import { longTest, longTests } from "./longTests";
 import { check, goModule, mocha, type Stage } from "./stages";
+import { git } from "./support/git";
 import { newestRelease, oldReleases } from "./support/lab/otherReleases";
 
 /** A stage, and what must be installed or built before it runs. */
@@ -149,5 +149,5 @@ function shellScripts(): string[] {
         ":!hosts/.shellcheckrc",
         ".ci/run",
     ];
-    return execFileSync("git", args, { cwd: projectFolder, encoding: "utf8" }).trim().split("\n");
+    return git(...args).split("\n");
 }

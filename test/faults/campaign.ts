@@ -1,8 +1,7 @@
-import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { cacheRoot } from "../../toolchain/cache";
 import { inWords } from "../../toolchain/duration";
-import { projectFolder } from "../../toolchain/projectState";
+import { git } from "../support/git";
 import { type CutsOutcome, runCuts, verdictOf } from "./cuts";
 import { FaultCluster } from "./faultCluster";
 import { type Cell, cellName, cellsOf } from "./matrix";
@@ -107,7 +106,6 @@ export class Campaign {
 /** Last commit that changed code for the hosts or the engine. A suffix marks uncommitted changes. */
 function commitUnderTest(): string {
     const parts = ["components", "config", "hosts", "index.ts", "toolchain"];
-    const git = (...args: string[]) =>
-        execFileSync("git", [...args, "--", ...parts], { cwd: projectFolder, encoding: "utf8" }).trim();
-    return git("log", "-1", "--format=%h", "--abbrev=7") + (git("status", "--porcelain") ? "-dirty" : "");
+    const ofParts = (...args: string[]) => git(...args, "--", ...parts);
+    return ofParts("log", "-1", "--format=%h", "--abbrev=7") + (ofParts("status", "--porcelain") ? "-dirty" : "");
 }

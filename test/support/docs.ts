@@ -1,7 +1,7 @@
-import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { projectFolder } from "../../toolchain/projectState";
+import { git } from "./git";
 
 /** A page of the documentation. */
 export interface Page {
@@ -13,7 +13,7 @@ export interface Page {
 /** README.md, the other pages in the same folder, docs/, and the npm package's page. */
 export function pages(): Page[] {
     const list = ["ls-files", "--cached", "--others", "--exclude-standard", "--", "*.md"];
-    const paths = execFileSync("git", list, { cwd: projectFolder, encoding: "utf8" }).trim().split("\n");
+    const paths = git(...list).split("\n");
     return paths
         .filter((path) => /^(docs\/|package\/npm\.md$|[^/]+$)/.test(path))
         .map((path) => ({ path, text: readFileSync(join(projectFolder, path), "utf8") }));
