@@ -32,7 +32,8 @@ certificate_ends() {
 # end_of FILE CERTIFICATE: prints when it expires. An unreadable certificate is an error, and not an expired one.
 end_of() {
   local end
-  end=$(openssl x509 -noout -enddate <<<"$2" 2>>"$STEP_LOG") || die "the certificate in $1 cannot be read on this host" \
+  # Otherwise openssl spends most of its time on reading the system's CAs.
+  end=$(SSL_CERT_FILE=/dev/null openssl x509 -noout -enddate <<<"$2" 2>>"$STEP_LOG") || die "the certificate in $1 cannot be read on this host" \
     "restore the file from a backup, or create it again with 'kubeadm init phase'; then run 'pulumi up' again"
   date --date "${end#*=}" +%s
 }
