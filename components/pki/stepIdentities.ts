@@ -2,7 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import type { NodeConfig } from "../../config/schema/cluster";
 import { nodeAddresses } from "../../config/schema/nodeAddress";
-import { validityHours } from "../../config/validation/certificateValidity";
+import { exactValidityHours, validityHours } from "../../config/validation/certificateValidity";
 import type { DeliveredFile } from "../hostFiles/delivery";
 import { renderKubeconfig } from "../hostFiles/kubeconfig";
 import { ClientCertificate } from "./clientCertificate";
@@ -119,11 +119,12 @@ export class StepIdentities {
 
     /** @param share validity, relative to that of the masters' certificates */
     private issue(identity: IssuedIdentity, share = 1): pulumi.Output<Identity> {
-        const validity = validityHours(this.args.plan) * hour;
+        const { plan } = this.args;
+        const validity = Math.round(exactValidityHours(plan) * hour);
         const issuer = this.issuer as pulumi.Output<Issue>;
         // A saved plan fixes the dependencies. A preview does not see those inside the `apply` of an unknown value.
         return pulumi.all([this.args.until, issuer]).apply(([until, issue]) => {
-            const begin = Date.parse(until) - validity;
+            const begin = Date.parse(until) - validityHours(plan) * hour;
             const notAfter = new Date(begin + share * validity);
             const notBefore = new Date(begin - hour); // for hosts whose clock is behind
             return issue({ notBefore, notAfter, ...identity });

@@ -4,19 +4,24 @@ const aYear = "8760h";
 const hoursIn: Record<string, number> = { h: 1, m: 1 / 60, s: 1 / 3600, ms: 1 / 3_600_000 };
 
 /** Returns for how many hours kubeadm's certificates on masters are valid: a year, or certificateValidityPeriod. */
-export function validityHours({ kubeadm }: Pick<CompleteClusterConfig, "kubeadm">): number {
+export function exactValidityHours({ kubeadm }: Pick<CompleteClusterConfig, "kubeadm">): number {
     return hoursOf(kubeadm.clusterConfiguration.certificateValidityPeriod ?? aYear);
+}
+
+/** The same in whole hours, which Pulumi's tls provider needs. */
+export function validityHours(config: Pick<CompleteClusterConfig, "kubeadm">): number {
+    return Math.floor(exactValidityHours(config));
 }
 
 /** Returns for how many hours the cluster signs kubelets' certificates: a year, or cluster-signing-duration. */
 export function signingHours({ kubeadm }: Pick<CompleteClusterConfig, "kubeadm">): number {
     const given = kubeadm.clusterConfiguration.controllerManager?.extraArgs ?? [];
-    return hoursOf(given.find(({ name }) => name === "cluster-signing-duration")?.value ?? aYear);
+    return Math.floor(hoursOf(given.find(({ name }) => name === "cluster-signing-duration")?.value ?? aYear));
 }
 
 function hoursOf(duration: string): number {
     const parts = [...duration.matchAll(/([0-9.]+)(ms|h|m|s)/g)];
-    return Math.floor(parts.reduce((sum, [, count, unit]) => sum + Number(count) * hoursIn[unit], 0));
+    return parts.reduce((sum, [, count, unit]) => sum + Number(count) * hoursIn[unit], 0);
 }
 
 /** Warns about certificates that are due for renewal as soon as they are issued. */
