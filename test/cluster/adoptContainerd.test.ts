@@ -1,4 +1,5 @@
 import { strict as assert } from "node:assert";
+import { nodeSoftware } from "../../toolchain/kubernetes/versions";
 import { Writer } from "../support/clients/writer";
 import { HandMadeCluster } from "../support/lab/handMade";
 import { LabCluster } from "../support/lab/labCluster";
@@ -88,7 +89,7 @@ describe("adopting a cluster with containerd 1.7 @long", function () {
         const nodes = cluster.kubectl("get", "nodes", runtimes).split("\n");
         assert.deepEqual(
             nodes,
-            ["m1", "m2", "m3", "w1"].map((name) => `${name} containerd://2.3.3 schedulable`),
+            ["m1", "m2", "m3", "w1"].map((name) => `${name} containerd://${nodeSoftware.containerd} schedulable`),
         );
         cluster.kubectl("rollout", "status", "deployment/web", "--timeout=120s");
     });
