@@ -96,7 +96,9 @@ describe("adopting a cluster with containerd 1.7 @long", function () {
 
     it("upgrades containerd on the master first, then on the worker", () => {
         const begun = byHand.map((name) => said.indexOf(`${name}: is upgraded from containerd 1.7.35`));
-        const done = byHand.map((name) => said.lastIndexOf(`${name}: runs Kubernetes 1.37.2, as configured`));
+        const done = byHand.map((name, index) =>
+            said.indexOf(`${name}: runs Kubernetes 1.37.2, as configured`, begun[index]),
+        );
         const times = byHand.flatMap((_, index) => [begun[index], done[index]]);
         assert.ok(!times.includes(-1), said);
         assert.deepEqual(
