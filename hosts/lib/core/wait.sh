@@ -18,8 +18,10 @@ within() {
 seldom() { "$@" || { sleep 0.8 && return 1; }; }
 
 # wait_until SECONDS CONDITION COMMAND…: does the same, but ends the step if the time is over. The error names
-# CONDITION.
-wait_until() { within "$1" "${@:3}" || die "timed out after $1 s while waiting until $2"; }
+# CONDITION, and a last try writes the command's errors to the log.
+wait_until() {
+  within "$1" "${@:3}" || "${@:3}" >/dev/null 2>>"$STEP_LOG" || die "timed out after $1 s while waiting until $2"
+}
 
 # steady SECONDS COMMAND…: checks that the command succeeds all that time.
 steady() {

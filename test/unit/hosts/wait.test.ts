@@ -1,0 +1,37 @@
+import { strict as assert } from "node:assert";
+import { HostFolder } from "../../support/hostFolder";
+
+describe("a step that waits in vain", () => {
+    /** Runs a script in which each pause takes a minute, and returns the log of its failure. */
+    function logOf(library, script) {
+        const host = new HostFolder();
+        try {
+            assert.equal(host.run([library], `sleep() { SECONDS=$((SECONDS + 60)); }\n${script}`).status, 1);
+            return host.read("log");
+        } finally {
+            host.remove();
+        }
+    }
+
+    it("logs the last error of its condition once, but not the output, which may be secret", () => {
+        const log = logOf(
+            "core/wait",
+            `
+            answers() { echo token && echo "connection refused" >&2 && return 1; }
+            wait_until 120 "it answers" answers`,
+        );
+        assert.match(log, /^connection refused\n\S+ fails: timed out after 120 s while waiting until it answers\n$/);
+    });
+
+    it("logs kubectl's last error if it waits for the API server", () => {
+        const log = logOf(
+            "node/kubectl",
+            `
+            ENDPOINT=192.0.2.10:6443
+            present_endpoint() { :; }
+            kubectl() { echo "error: You must be logged in to the server" >&2 && return 1; }
+            wait_for_api_server admin.conf`,
+        );
+        assert.match(log, /must be logged in to the server\n.* fails: the API server at /);
+    });
+});
