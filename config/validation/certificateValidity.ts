@@ -27,8 +27,8 @@ function hoursOf(duration: string): number {
 /** Warns about certificates that are due for renewal as soon as they are issued. */
 export function validityWarnings(config: CompleteClusterConfig): string[] {
     const { renewBeforeDays } = config.certificates;
-    const hours = validityHours(config);
-    return hours <= renewBeforeDays * 24
+    const hours = Number(exactValidityHours(config).toFixed(2));
+    return validityHours(config) <= renewBeforeDays * 24
         ? [
               `cluster.certificates.renewBeforeDays: every 'pulumi up' renews the masters' certificates, because they are valid for ${hours} hours and are renewed ${renewBeforeDays} days before they expire`,
           ]

@@ -27,6 +27,7 @@ describe("expiry of masters' certificates", () => {
         assert.deepEqual(warned("720h", 30), [
             "cluster.certificates.renewBeforeDays: every 'pulumi up' renews the masters' certificates, because they are valid for 720 hours and are renewed 30 days before they expire",
         ]);
+        assert.match(warned("20m", 30)[0], /valid for 0\.33 hours/);
     });
 
     const now = Date.parse("2026-11-21T00:00:00Z");
