@@ -122,6 +122,13 @@ describe("changes by hand @long", function () {
 
     it("are not reported for a new cluster", () => shows([]));
 
+    // The next test needs the third master: etcd has no quorum while one of two members restarts.
+    it("are not reported after the cluster has grown", async () => {
+        declare(["m1", "m2", "m3"], ["w1", "w2"]);
+        cluster.stack.upOrThrow();
+        await shows([]);
+    });
+
     it("are all reported with host and setting, and undone by 'pulumi up --refresh'", async () => {
         const changes = [...ofMaster, ...ofWorker, ...ofLoadBalancer];
         const kubectl = (...args: string[]) => cluster.kubectl(...args);
@@ -173,10 +180,7 @@ describe("changes by hand @long", function () {
         assert.equal(refreshed.status, 0, refreshed.output);
     });
 
-    it("are not reported after the cluster has grown, shrunk and been upgraded", async () => {
-        declare(["m1", "m2", "m3"], ["w1", "w2"]);
-        cluster.stack.upOrThrow();
-        await shows([]);
+    it("are not reported after the cluster has shrunk and been upgraded", async () => {
         declare(["m1", "m3"], ["w2"]);
         cluster.stack.upOrThrow();
         await shows([]);
