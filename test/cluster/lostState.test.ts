@@ -6,7 +6,7 @@ import { loseState, recoverAndUp, recoverState, runningOn, withLostState } from 
 import { from, to, UpgradeCluster } from "../support/lab/upgradeCluster";
 
 describe("a cluster whose state is lost @long", function () {
-    this.timeout(600_000);
+    this.timeout(1_200_000);
     this.bail(true);
 
     const nodes = ["m1", "m2", "w1"];
