@@ -134,7 +134,7 @@ describe("a worker with its own kernel @long", function () {
         await cluster.lab.cut("w1"); // so that `start` does not wait for the boot
         const first = await startQemu();
         process.kill(parentOf(parentOf(first)), "SIGKILL");
-        await eventually(async () => assert.ok(!runs(first)));
+        await eventually(async () => assert.deepEqual([runs(first), cluster.hostsOn()], [false, ["lb", "m1"]]));
         const second = await startQemu();
         await labCommand("down");
         assert.ok(!runs(second));
