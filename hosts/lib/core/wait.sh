@@ -17,11 +17,11 @@ within() {
 # seldom COMMAND…: makes `within` retry about once a second instead of five times, to save CPU time.
 seldom() { "$@" || { sleep 0.8 && return 1; }; }
 
-# wait_until SECONDS CONDITION COMMAND…: does the same, but ends the step if the time is over. The error names
-# CONDITION, and a last try writes the command's errors to the log.
-wait_until() {
-  within "$1" "${@:3}" || "${@:3}" >/dev/null 2>>"$STEP_LOG" || die "timed out after $1 s while waiting until $2"
-}
+# within_or_log SECONDS COMMAND…: like `within`, with a last try that writes the command's errors to the log.
+within_or_log() { within "$@" || "${@:2}" >/dev/null 2>>"$STEP_LOG"; }
+
+# wait_until SECONDS CONDITION COMMAND…: does the same, but ends the step with an error that names CONDITION.
+wait_until() { within_or_log "$1" "${@:3}" || die "timed out after $1 s while waiting until $2"; }
 
 # steady SECONDS COMMAND…: checks that the command succeeds all that time.
 steady() {

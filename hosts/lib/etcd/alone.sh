@@ -15,7 +15,7 @@ readonly again="fix the problem that the lines above show, then run the same com
 is_recent() { [ -n "$(find "$1" -mmin -60 2>/dev/null)" ]; }
 
 # await SECONDS CONDITION COMMAND…: works like wait_until, with the advice that is right here.
-await() { within "$1" "${@:3}" || die "timed out after $1 s while waiting until $2" "$again"; }
+await() { within_or_log "$1" "${@:3}" || die "timed out after $1 s while waiting until $2" "$again"; }
 
 # Stops kubelet first, because it would restart the pods. After its next start, kubelet does not delay pods that failed
 # before.

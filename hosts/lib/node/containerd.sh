@@ -59,7 +59,7 @@ restore_containerd() {
     && restart_failed_service containerd
 }
 
-verify_containerd() { within 60 runtime_answers || run runtime_answers; } # the last try writes its output to the log
+verify_containerd() { within_or_log 60 runtime_answers; }
 
 mend_containerd() {
   say "restores the containerd settings from before an interrupted change"

@@ -23,6 +23,16 @@ describe("a step that waits in vain", () => {
         assert.match(log, /^connection refused\n\S+ fails: timed out after 120 s while waiting until it answers\n$/);
     });
 
+    it("logs the last error during a recovery too", () => {
+        const log = logOf(
+            "etcd/alone",
+            `
+            api_server_ready() { echo "connection refused" >&2 && return 1; }
+            await_api_server`,
+        );
+        assert.match(log, /^connection refused\n\S+ fails: timed out after 180 s while waiting until the API server /);
+    });
+
     it("logs kubectl's last error if it waits for the API server", () => {
         const log = logOf(
             "node/kubectl",
