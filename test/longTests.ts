@@ -3,6 +3,8 @@ import { basename, dirname, join } from "node:path";
 import { projectFolder } from "../toolchain/projectState";
 import { labLimitOf } from "./conformance/labLimits";
 import { conformanceSubjects, recordedRun } from "./conformance/record";
+import { report } from "./faults/report";
+import { whyFaultsAreStale } from "./faults/testedCode";
 import { scenarios } from "./scenarios";
 import { mocha, type Stage } from "./stages";
 import { changedSince, git } from "./support/git";
@@ -174,7 +176,11 @@ export function recorded(): LongTest[] {
  * The tests that never ran in full, have failed, or whose subject has changed since, with the reasons. A test that needs
  * the internet may have no result.
  */
-export function staleTests(results = recorded(), conformance = recordedRun()): Map<string, string[]> {
+export function staleTests(
+    results = recorded(),
+    conformance = recordedRun(),
+    faults = report().results(),
+): Map<string, string[]> {
     const changed = (commit: string | undefined, paths: string[]) =>
         commit ? changedSince(commit, paths) : ["(no result)"];
     const reasons = Object.entries(subjects).map(([name, paths]): [string, string[]] => {
@@ -186,6 +192,7 @@ export function staleTests(results = recorded(), conformance = recordedRun()): M
     });
     const failed = conformance?.notPassed.some((name) => !labLimitOf(name));
     reasons.push(["test:conformance", failed ? ["(failed)"] : changed(conformance?.commit, conformanceSubjects)]);
+    reasons.push(["test:faults", whyFaultsAreStale(faults)]);
     return new Map(reasons.filter(([, words]) => words.length > 0));
 }
 

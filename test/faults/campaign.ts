@@ -1,23 +1,18 @@
 import { join } from "node:path";
 import { cacheRoot } from "../../toolchain/cache";
 import { inWords } from "../../toolchain/duration";
-import { git } from "../support/git";
 import { type CutsOutcome, runCuts, verdictOf } from "./cuts";
 import { FaultCluster } from "./faultCluster";
 import { type Cell, cellName, cellsOf } from "./matrix";
 import type { Operation } from "./operations";
 import { pointInWords } from "./point";
 import { pointsIn, type Recording, recordingOf } from "./recording";
-import { Report, resultsOf } from "./report";
+import { type Report, resultsOf } from "./report";
+import { commitUnderTest } from "./testedCode";
 
 /** Folder for recordings, and for logs of failed runs. */
 const folder = join(cacheRoot(), "faults");
 const recordings = join(folder, "recordings");
-
-/** Results are in git, so that a campaign can continue on another machine. */
-export function report(): Report {
-    return new Report(join(__dirname, "results.jsonl"));
-}
 
 export interface CampaignOptions {
     /** Name of the hosts' lab. */
@@ -32,7 +27,7 @@ export interface CampaignOptions {
 export class Campaign {
     private readonly cluster: FaultCluster;
     private readonly recordings = new Map<Operation, Recording>();
-    private readonly commit = commitUnderTest();
+    readonly commit = commitUnderTest();
 
     constructor(private readonly options: CampaignOptions) {
         this.cluster = new FaultCluster(options.lab);
@@ -101,11 +96,4 @@ export class Campaign {
         this.recordings.set(operation, known);
         return known;
     }
-}
-
-/** Last commit that changed code for the hosts or the engine. A suffix marks uncommitted changes. */
-function commitUnderTest(): string {
-    const parts = ["components", "config", "hosts", "index.ts", "toolchain"];
-    const ofParts = (...args: string[]) => git(...args, "--", ...parts);
-    return ofParts("log", "-1", "--format=%h", "--abbrev=7") + (ofParts("status", "--porcelain") ? "-dirty" : "");
 }

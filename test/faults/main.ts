@@ -5,15 +5,15 @@ import { ensure, pulumiPieces } from "../../toolchain/ensure";
 import { earlierBundles } from "../../toolchain/kubernetes/bundle";
 import { projectFolder } from "../../toolchain/projectState";
 import { runMain } from "../../toolchain/runMain";
-import { Campaign, report } from "./campaign";
+import { Campaign } from "./campaign";
 import { type Cell, cellName, inTurn, rowsOf, shuffled } from "./matrix";
 import { type Operation, operations } from "./operations";
-import { pageOf } from "./report";
+import { pageOf, report } from "./report";
 
 const program = new Command("npm run test:faults --")
     .description(`Pulls the plug at every point of every operation, and repairs by one pulumi up.
 
-Results are kept in test/faults/results.jsonl; the next run goes on where this one ends. Ctrl-C ends it after the present cell, and takes the hosts away.`)
+Results are kept in test/faults/results.jsonl; the next run goes on where this one ends, unless the code has changed. Ctrl-C ends it after the present cell, and takes the hosts away.`)
     .option("--operation <names>", `only these, with commas between: ${operations.map(({ name }) => name).join(", ")}`)
     .option("--only <regex>", "only cells whose name matches", "")
     .option("--cells <number>", "at most so many", "Infinity")
@@ -44,7 +44,7 @@ async function main(): Promise<number> {
     const campaign = new Campaign({ lab: options.lab, stale: options.stale, report: report() });
     try {
         const all = await cellsOfAll(campaign, wanted);
-        const done = options.again ? new Set<string>() : report().done();
+        const done = options.again ? new Set<string>() : report().done(campaign.commit);
         const only = new RegExp(options.only);
         const left = all.filter((cell) => only.test(cellName(cell)) && !done.has(cellName(cell)));
         const chosen = (options.seed ? shuffled(left, options.seed) : inTurn(left)).slice(0, Number(options.cells));

@@ -1,5 +1,5 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync } from "node:fs";
-import { dirname } from "node:path";
+import { dirname, join } from "node:path";
 import { type CutsOutcome, verdictOf } from "./cuts";
 import { type Cell, cellName } from "./matrix";
 import { pointInWords } from "./point";
@@ -52,25 +52,27 @@ export class Report {
         appendFileSync(this.file, `${JSON.stringify(result)}\n`);
     }
 
+    /** The results of the code that was tested last. A failure of earlier code stays until its cell runs again. */
     results(): Result[] {
         const lines = existsSync(this.file) ? readFileSync(this.file, "utf8").trim().split("\n") : [];
-        const last = new Map(
-            lines.filter(Boolean).map((line) => {
-                const result = JSON.parse(line) as Result;
-                return [result.cell, result] as const;
-            }),
-        );
-        return [...last.values()];
+        const all = lines.filter(Boolean).map((line) => JSON.parse(line) as Result);
+        const last = new Map(all.map((result) => [result.cell, result]));
+        return [...last.values()].filter(({ commit, outcome }) => commit === all.at(-1)?.commit || outcome === "wrong");
     }
 
-    /** Names of the cells that need not run again. */
-    done(): Set<string> {
+    /** Names of the cells that need not run again on the code of this commit. */
+    done(tested: string): Set<string> {
         return new Set(
             this.results()
-                .filter(({ outcome }) => outcome !== "wrong")
+                .filter(({ commit, outcome }) => commit === tested && outcome !== "wrong")
                 .map(({ cell }) => cell),
         );
     }
+}
+
+/** Results are in git, so that a campaign can continue on another machine. */
+export function report(): Report {
+    return new Report(join(__dirname, "results.jsonl"));
 }
 
 /** Renders docs/faults.md. */
@@ -101,12 +103,12 @@ lost for good: see [Recovery](recovery.md).
 |---|---|
 | \`npm run test:hosts\` | Interrupts [whole steps](step-tests.md) without a cluster. It is a part of \`npm test\`. |
 | \`npm run test:long -- faults\` | Runs a fixed sample on a cluster ([result](tested.md#long-tests)). |
-| \`npm run test:faults\` | Runs the tests that have no result yet, which takes hours to days. You can stop it and continue later. \`--list\` only names them, and \`--again\` repeats the others, too. |
+| \`npm run test:faults\` | Runs the tests that have no result for the present code, which takes hours to days. You can stop it and continue later. \`--list\` only names them, and \`--again\` repeats the others, too. |
 | \`npm run test:faults -- --report\` | Writes this page. |
 
 ## Results
 
-The table counts the last result of each test, whichever version of the program ran it. **A result says nothing about later changes of the steps.**
+The table counts only the repairs by the version that was tested last. \`npm run test:stale\` lists \`test:faults\` if the code has changed since.
 [results.jsonl](../test/faults/results.jsonl) has the version, the point and the time of the repair for each one.
 
 ${count("ok")} faults were repaired, ${count("wrong")} were not.

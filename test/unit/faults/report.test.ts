@@ -3,11 +3,10 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { projectFolder } from "../../../toolchain/projectState";
-import { report } from "../../faults/campaign";
 import { faults } from "../../faults/faults";
 import { cellsOf } from "../../faults/matrix";
 import { operations } from "../../faults/operations";
-import { pageOf, Report, type Result, resultsOf } from "../../faults/report";
+import { pageOf, Report, type Result, report, resultsOf } from "../../faults/report";
 
 describe("fault report", () => {
     let folder: string;
@@ -32,8 +31,19 @@ describe("fault report", () => {
         ]) {
             new Report(file).add(one);
         }
-        assert.deepEqual([...new Report(file).done()], ["a", "b"]);
+        assert.deepEqual([...new Report(file).done("abc1234")], ["a", "b"]);
         assert.equal(new Report(file).results().length, 3);
+    });
+
+    it("counts no success of earlier code, but keeps its failures until they are repaired", () => {
+        const stored = new Report(join(folder, "results.jsonl"));
+        stored.add(result("a", "ok"));
+        stored.add(result("b", "ok"));
+        stored.add(result("c", "wrong", ["x"]));
+        assert.deepEqual([...stored.done("def5678")], []);
+        stored.add({ ...result("a", "ok"), commit: "def5678" });
+        assert.deepEqual([...stored.done("def5678")], ["a"]);
+        assert.match(pageOf(stored.results()), /^1 faults were repaired, 1 were not\.$/m);
     });
 
     describe("with several interruptions in a row", () => {

@@ -8,6 +8,7 @@ import { outcomeOf, resultInWords } from "../../conformance/record";
 import { runOnce } from "../../conformance/schedule";
 import { attemptsOf } from "../../conformance/suite";
 import { staleTests } from "../../longTests";
+import { git } from "../../support/git";
 
 describe("the run of the conformance cases", () => {
     const names = Array.from({ length: 60 }, (_, at) => `case ${at}${at % 5 === 0 ? " [Serial]" : ""}`);
@@ -94,5 +95,15 @@ describe("stale long tests", () => {
     it("include the conformance cases if one has failed for an unknown reason", () => {
         const run = { commit: "HEAD", date: "", kubernetes: "", cases: 1, repeated: [], notPassed: ["a"] };
         assert.deepEqual(staleTests([], run).get("test:conformance"), ["(failed)"]);
+    });
+
+    it("include the fault tests unless 30 faults were repaired on committed code, and none failed", () => {
+        const reasons = (faults) => staleTests([], undefined, faults).get("test:faults");
+        const repaired = (count, commit = "HEAD") => Array(count).fill({ outcome: "ok", commit });
+        assert.deepEqual(reasons([...repaired(29), { outcome: "not reached" }]), ["(29 of 30 results)"]);
+        assert.deepEqual(reasons([...repaired(30), { outcome: "wrong" }]), ["(failed)"]);
+        assert.deepEqual(reasons(repaired(30, "abc1234-dirty")), ["(ran on uncommitted code)"]);
+        const emptyTree = git("hash-object", "-t", "tree", "/dev/null");
+        assert.ok(reasons(repaired(30, emptyTree)).includes("hosts/step"));
     });
 });
