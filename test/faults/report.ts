@@ -108,7 +108,8 @@ lost for good: see [Recovery](recovery.md).
 
 ## Results
 
-The table counts only the repairs by the version that was tested last. \`npm run test:stale\` lists \`test:faults\` if the code has changed since.
+The table counts only the repairs by the version that was tested last. **A result says nothing about later changes of the steps.**
+\`npm run test:stale\` lists \`test:faults\` if the code has changed since.
 [results.jsonl](../test/faults/results.jsonl) has the version, the point and the time of the repair for each one.
 
 ${count("ok")} faults were repaired, ${count("wrong")} were not.
