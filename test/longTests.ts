@@ -86,6 +86,13 @@ export const subjects: Record<string, string[]> = {
     cluster: ["hosts/steps", "hosts/lib/load-balancer", "components/cluster", "components/nodes"],
     defragment: [...quotaCode, "hosts/lib/control-plane/higher-quota.sh"],
     defragmentExternalEtcd: [...quotaCode, "hosts/steps/maintain-etcd.sh"],
+    conformanceAfterChanges: [
+        ...upgradeCode,
+        "test/conformance/subset.ts",
+        "hosts/steps/join.sh",
+        "hosts/lib/certificates/ca-rotation.sh",
+        "hosts/lib/etcd/restore.sh",
+    ],
     drift: ["hosts/lib/core/record.sh", "hosts/status", "cli/status", "components/hostReport"],
     dualStack: ["hosts/lib/node/dual-stack.sh", "components/addons/flannel.ts", "cli/verify", "hosts/verify"],
     encryption: [

@@ -49,6 +49,8 @@ export const scenarios: Record<string, string> = {
     certificates: "Renew certificates, also after they have expired on all hosts",
     servingCertificates: "kubelets' serving certificates",
     rotation: "Rotate the CAs, with stacked and external etcd",
+    conformanceAfterChanges:
+        "[Some conformance cases](conformance.md#after-changes) after an upgrade, a CA rotation, a restore and growth",
     externalCa: "Your own CAs: growth, renewal, an upgrade, and a recovery",
     externalCaExpired: "Your own CAs, after the certificates have expired on all hosts",
     encryption: "Encrypt Secrets, replace the key, and stop the encryption",

@@ -5,6 +5,7 @@ import { ensure, pulumiPieces } from "../toolchain/ensure";
 import { earlierBundles } from "../toolchain/kubernetes/bundle";
 import { pieceFolder } from "../toolchain/locate";
 import { projectFolder } from "../toolchain/projectState";
+import { suitePiece } from "./conformance/suite";
 import { longTest, longTests } from "./longTests";
 import { check, goModule, mocha, type Stage } from "./stages";
 import { git } from "./support/git";
@@ -61,11 +62,12 @@ const integration: Part[] = [
 
 const previousBundle = `bundle@${earlierBundles[0].version}`;
 
-/** Earlier software takes long to build, so only the tests that use it wait for it. */
-const earlierSoftware: Record<string, string[]> = {
+/** These pieces take long to build, so only the tests that use them wait for them. */
+const furtherPieces: Record<string, string[]> = {
     adoptContainerd: ["containerd-1"],
     adoptOthers: [previousBundle],
     aptUpgrade: [previousBundle],
+    conformanceAfterChanges: [previousBundle, suitePiece],
     drift: [previousBundle],
     externalCa: [previousBundle],
     loadBalancersOnMasters: [previousBundle],
@@ -91,7 +93,7 @@ export const suites: Record<string, Part[]> = {
     long: longTests.map((name) => ({
         ...longTest(name),
         ...withLab,
-        pieces: [...withLab.pieces, ...(earlierSoftware[name] ?? [])],
+        pieces: [...withLab.pieces, ...(furtherPieces[name] ?? [])],
     })),
 };
 
