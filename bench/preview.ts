@@ -87,7 +87,7 @@ function section(all: Measured[]): Section {
         words: [
             "Three masters, a load balancer and the given number of workers. The bare program registers the same " +
                 "number of resources, which do nothing. Fresh: nothing exists yet. Unchanged: everything exists and " +
-                "stays. Goal: 1.3 ×, linear growth, and at most 4 resources and 14 KB of state for each worker.",
+                "stays. Goals: 1.3 ×, and less than 1.5 GB for Node.js.",
             "known_hosts has a line for each host: plain in the fresh preview, hashed in the unchanged one.",
             `Each worker has ${last.resources} resources and ${bytes(last.state)} of state.`,
         ],
@@ -120,6 +120,7 @@ function section(all: Measured[]): Section {
                 "and addresses. The engine sees no difference.",
             "Memory is the maximum of one process, in the unchanged preview. CPU is the sum of all processes of a " +
                 "run: compare it if the machine was busy with other work.",
+            `From ${large} workers on, each side runs once.`,
         ],
     };
 }
