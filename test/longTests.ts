@@ -88,7 +88,11 @@ export const subjects: Record<string, string[]> = {
     defragmentExternalEtcd: [...quotaCode, "hosts/steps/maintain-etcd.sh"],
     conformanceAfterChanges: [
         ...upgradeCode,
-        "test/conformance/subset.ts",
+        ...["subset", "suite", "schedule", "labLimits"].map((name) => `test/conformance/${name}.ts`),
+        "toolchain/kubernetes/conformance",
+        "components/pki",
+        "cli/recover/restore.ts",
+        ...["spread-trust", "restore", "follow-restore", "end-restore"].map((name) => `hosts/steps/${name}.sh`),
         "hosts/steps/join.sh",
         "hosts/lib/certificates/ca-rotation.sh",
         "hosts/lib/etcd/restore.sh",
