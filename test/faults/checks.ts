@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { findOrphans } from "../../cli/stack/orphans";
 import type { FaultCluster } from "./faultCluster";
 import { containersOn, differences, filesOn, stepsAtWork } from "./leftovers";
-import { type ClusterState, rolesOf } from "./operations";
+import { type ClusterState, dependsOnHistory, type Operation, rolesOf } from "./operations";
 import { expectedFiles, type Recording } from "./recording";
 
 /**
@@ -11,9 +11,10 @@ import { expectedFiles, type Recording } from "./recording";
 export async function whatIsWrong(
     cluster: FaultCluster,
     from: ClusterState | undefined,
-    target: ClusterState,
+    operation: Operation,
     recording: Recording,
 ): Promise<string[]> {
+    const target = operation.target(from);
     const wrong: string[] = [];
     try {
         await cluster.settle(target);
@@ -26,7 +27,7 @@ export async function whatIsWrong(
         ...cluster.dataLost(),
         ...(await stepsAtWork(cluster, hosts)),
         ...(await containersOn(cluster, rolesOf(from, target).leaving)),
-        ...differences(expected, await filesOn(cluster, Object.keys(expected))),
+        ...differences(expected, await filesOn(cluster, Object.keys(expected)), dependsOnHistory(operation)),
         ...stateLeftovers(cluster),
         ...enginesLeft(cluster),
         ...cluster.stack.plan().map(({ operation, name }) => `a further up would ${operation} ${name}`),

@@ -88,7 +88,7 @@ export async function runCuts(
             trace.end();
         }
         if (outcome.wrong.length === 0) {
-            outcome.wrong = await whatIsWrong(cluster, from, target, recording);
+            outcome.wrong = await whatIsWrong(cluster, from, operation, recording);
         }
     } catch (error) {
         outcome.wrong.push((error as Error).message);

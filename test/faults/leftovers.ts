@@ -3,6 +3,8 @@ import type { FaultCluster } from "./faultCluster";
 /** Files of each host, by its name, in the folders that steps and kubeadm write to. */
 export type HostFiles = Record<string, string[]>;
 
+export type FileMatcher = (host: string, file: string) => boolean;
+
 const folders =
     "/etc/kubeadm-ha /var/lib/kubeadm-ha /run/kubeadm-ha /run/kubeadm-ha-locks /etc/kubernetes /etc/systemd/system /etc/containerd " +
     "/etc/cni /usr/local/lib/kubeadm-ha /usr/local/bin /opt/cni/bin";
@@ -56,9 +58,11 @@ export async function containersOn(cluster: FaultCluster, hosts: string[]): Prom
  * Compares the files with those after a run without faults, in both directions. Files in /run may be missing: a reboot
  * deletes them, and the next step creates them again.
  */
-export function differences(undisturbed: HostFiles, now: HostFiles): string[] {
-    return Object.entries(now).flatMap(([host, files]) => {
-        const expected = new Set(undisturbed[host] ?? files);
+export function differences(undisturbed: HostFiles, now: HostFiles, ignored: FileMatcher): string[] {
+    return Object.entries(now).flatMap(([host, all]) => {
+        const counts = (file: string): boolean => !ignored(host, file);
+        const files = all.filter(counts);
+        const expected = new Set(undisturbed[host]?.filter(counts) ?? files);
         const there = new Set(files);
         return [
             ...files.filter((file) => !expected.has(file)).map((file) => `${host}: ${file} is left over`),

@@ -1,3 +1,4 @@
+import type { FileMatcher } from "./leftovers";
 import type { HostRole } from "./point";
 
 /** Nodes and settings of a cluster for the fault tests. The load balancer and the worker are always the same. */
@@ -24,7 +25,12 @@ export interface Operation {
     start: ClusterState | undefined;
     /** State after the operation. */
     target(state: ClusterState | undefined): ClusterState;
+    /** Files that a new cluster lacks, and that stay after this operation. Default: none. */
+    adds?: FileMatcher;
 }
+
+const ofMaintain: FileMatcher = (host, file) => host === worker && file === "/etc/kubeadm-ha/certificates-until";
+const ofUpgrade = /^\/var\/lib\/kubeadm-ha\/(last-upgrade|snapshots\/before-[\d.]+\.(conf|db))$/;
 
 const three = { masters: ["m1", "m2", "m3"], idleTimeoutHours: 24 };
 const one = { masters: ["m2"], idleTimeoutHours: 24 };
@@ -68,6 +74,7 @@ export const operations: Operation[] = [
         fits: hasThree,
         start: three,
         target: (state = three) => ({ ...state, settings: !state.settings }),
+        adds: ofMaintain,
     },
     {
         name: "shrink",
@@ -80,8 +87,14 @@ export const operations: Operation[] = [
         fits: (state) => state?.earlier === true,
         start: earlier,
         target: (state = earlier) => ({ ...state, earlier: false }),
+        adds: (host, file) => ofMaintain(host, file) || ofUpgrade.test(file),
     },
 ];
+
+/** Matches the files that only other operations add. Tests share a cluster, so those may have run before, or not. */
+export function dependsOnHistory(operation: Operation): FileMatcher {
+    return (host, file) => !operation.adds?.(host, file) && operations.some(({ adds }) => adds?.(host, file));
+}
 
 /** Masters that the cluster does not use. */
 function spareOf(state: ClusterState): string[] {
