@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Lab } from "../../lab/lab";
@@ -55,8 +55,11 @@ export class HostTrace {
 
     /** Stops the recording. Stopped steps continue. */
     end(): void {
-        if (this.init() !== undefined) {
-            rmSync(this.path(folder), { recursive: true, force: true });
+        if (this.init() !== undefined && existsSync(this.path(folder))) {
+            // A step that still runs would create its trace again in the middle of the removal.
+            const ended = this.path(`${folder}.ended`);
+            renameSync(this.path(folder), ended);
+            rmSync(ended, { recursive: true, force: true, maxRetries: 3 });
         }
     }
 
