@@ -27,7 +27,7 @@ export async function whatIsWrong(
         ...cluster.dataLost(),
         ...(await stepsAtWork(cluster, hosts)),
         ...(await containersOn(cluster, rolesOf(from, target).leaving)),
-        ...differences(expected, await filesOn(cluster, Object.keys(expected)), dependsOnHistory(operation)),
+        ...differences(expected, await filesOn(cluster, Object.keys(expected)), dependsOnHistory(operation, from)),
         ...stateLeftovers(cluster),
         ...enginesLeft(cluster),
         ...cluster.stack.plan().map(({ operation, name }) => `a further up would ${operation} ${name}`),

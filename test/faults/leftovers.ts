@@ -57,6 +57,7 @@ export async function containersOn(cluster: FaultCluster, hosts: string[]): Prom
 /**
  * Compares the files with those after a run without faults, in both directions. Files in /run may be missing: a reboot
  * deletes them, and the next step creates them again.
+ * @param ignored files that either side may have or lack
  */
 export function differences(undisturbed: HostFiles, now: HostFiles, ignored: FileMatcher): string[] {
     return Object.entries(now).flatMap(([host, all]) => {

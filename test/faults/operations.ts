@@ -31,6 +31,7 @@ export interface Operation {
 
 const ofMaintain: FileMatcher = (host, file) => host === worker && file === "/etc/kubeadm-ha/certificates-until";
 const ofUpgrade = /^\/var\/lib\/kubeadm-ha\/(last-upgrade|snapshots\/before-[\d.]+\.(conf|db))$/;
+const ofTimer = /^\/var\/lib\/kubeadm-ha\/snapshots\/[\dT-]+Z\.(conf|db)$/;
 
 const three = { masters: ["m1", "m2", "m3"], idleTimeoutHours: 24 };
 const one = { masters: ["m2"], idleTimeoutHours: 24 };
@@ -91,9 +92,17 @@ export const operations: Operation[] = [
     },
 ];
 
-/** Matches the files that only other operations add. Tests share a cluster, so those may have run before, or not. */
-export function dependsOnHistory(operation: Operation): FileMatcher {
-    return (host, file) => !operation.adds?.(host, file) && operations.some(({ adds }) => adds?.(host, file));
+/**
+ * Matches the files that only other operations or the snapshot timer add. Tests share a cluster, so those may have run
+ * before, or not. A host that leaves must lose these files.
+ */
+export function dependsOnHistory(operation: Operation, from: ClusterState | undefined): FileMatcher {
+    const { masters } = operation.target(from);
+    const staying = from ? [worker, ...masters.filter((name) => from.masters.includes(name))] : [];
+    const ofOthers: FileMatcher = (host, file) =>
+        !operation.adds?.(host, file) && operations.some(({ adds }) => adds?.(host, file));
+    return (host, file) =>
+        (staying.includes(host) && ofOthers(host, file)) || (masters.includes(host) && ofTimer.test(file));
 }
 
 /** Masters that the cluster does not use. */

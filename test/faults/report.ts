@@ -86,7 +86,7 @@ Each test causes one fault while \`pulumi up\` changes a cluster in [the lab](la
 1. The fault happens at one point of the operation. Points are the commands of the steps and the phases of kubeadm.
 2. If the fault needs a person, the test does that work: it switches a host on, or connects a network.
 3. One \`pulumi up --yes\` repairs the cluster.
-4. The state, the hosts and the cluster are compared with those of a run without a fault.
+4. The state, the hosts and the cluster are compared with those of a run without a fault. Nodes that stay may also have regular snapshots, and files of earlier operations.
 
 A series interrupts one operation several times. Each \`pulumi up\` is interrupted at the first point that is new. The last one
 is not interrupted, and repairs everything.

@@ -6,9 +6,13 @@ describe("files after a repaired fault", () => {
     const until = "/etc/kubeadm-ha/certificates-until";
     const lastUpgrade = "/var/lib/kubeadm-ha/last-upgrade";
     const snapshot = "/var/lib/kubeadm-ha/snapshots/before-1.37.2.db";
-    const created = { m1: [until], w1: [] };
-    const upgraded = { m1: [until, lastUpgrade, snapshot], w1: [until, lastUpgrade] };
-    const ignoredIn = (name: string) => dependsOnHistory(operations.filter((one) => one.name === name)[0]);
+    const regular = "/var/lib/kubeadm-ha/snapshots/2026-01-02T03-04-05Z.db";
+    const created = { m2: [until], w1: [] };
+    const upgraded = { m2: [until, lastUpgrade, snapshot], w1: [until, lastUpgrade] };
+    const ignoredIn = (name: string) => {
+        const [operation] = operations.filter((one) => one.name === name);
+        return dependsOnHistory(operation, operation.start);
+    };
 
     it("may differ by those of an earlier upgrade, of this cluster or the recorded one", () => {
         assert.deepEqual(differences(created, upgraded, ignoredIn("replace")), []);
@@ -20,11 +24,19 @@ describe("files after a repaired fault", () => {
         assert.deepEqual(differences(upgraded, created, ignoredIn("change settings")), [`w1: ${until} is missing`]);
     });
 
+    it("may include a master's regular snapshots", () => {
+        assert.deepEqual(differences(created, { m2: [until, regular] }, ignoredIn("upgrade")), []);
+    });
+
+    it("include no snapshot and no marker on a host that has left", () => {
+        assert.equal(differences({ m1: [] }, { m1: [lastUpgrade, snapshot, regular] }, ignoredIn("shrink")).length, 3);
+    });
+
     it("may not differ in any other way", () => {
-        assert.deepEqual(differences(created, { m1: [`${lastUpgrade}.tmp`, `${snapshot}.part`] }, ignoredIn("grow")), [
-            `m1: ${lastUpgrade}.tmp is left over`,
-            `m1: ${snapshot}.part is left over`,
-            `m1: ${until} is missing`,
+        assert.deepEqual(differences(created, { m2: [`${lastUpgrade}.tmp`, `${snapshot}.part`] }, ignoredIn("grow")), [
+            `m2: ${lastUpgrade}.tmp is left over`,
+            `m2: ${snapshot}.part is left over`,
+            `m2: ${until} is missing`,
         ]);
     });
 });
