@@ -87,7 +87,7 @@ function section(all: Measured[]): Section {
         words: [
             "Three masters, a load balancer and the given number of workers. The bare program registers the same " +
                 "number of resources, which do nothing. Fresh: nothing exists yet. Unchanged: everything exists and " +
-                "stays. Goals: 1.3 ×, and less than 1.5 GB for Node.js.",
+                "stays. Goals: 1.3 × in wall time, and less than 1.5 GB for Node.js.",
             "known_hosts has a line for each host: plain in the fresh preview, hashed in the unchanged one.",
             `Each worker has ${last.resources} resources and ${bytes(last.state)} of state.`,
         ],
