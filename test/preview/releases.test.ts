@@ -11,8 +11,13 @@ import { assertGolden } from "../support/golden";
 /** Versions for which there is a recorded state. CONTRIBUTING.md explains how a release adds its state. */
 const releases = readdirSync(join(projectFolder, "test", "fixtures")).map((file) => file.replace(".json.br", ""));
 
-/** `prepare` brings the new scripts. After these versions, the node's settings change too. */
-const stepsOnWorker: Record<string, string[]> = { "0.1.0": ["prepare", "maintain"], "0.2.0": ["prepare", "maintain"] };
+/** In alphabetical order. `prepare` brings new scripts, and `maintain` new settings of the node. */
+const stepsOnWorker: Record<string, string[]> = {
+    "0.1.0": ["hold", "hold", "maintain", "prepare"],
+    "0.2.0": ["hold", "hold", "maintain", "prepare"],
+    "05c9130": ["hold", "hold", "prepare"],
+    "0.3.0": [],
+};
 
 for (const version of releases) {
     describe(`first 'pulumi up' after an update from version ${version}`, function () {
@@ -49,10 +54,7 @@ for (const version of releases) {
 
         it("neither joins nor removes a worker, and plans no further changes", () => {
             cluster.stack.upOrThrow();
-            assert.deepEqual(
-                cluster.hosts.stepsOn("127.0.0.21").sort(),
-                [...(stepsOnWorker[version] ?? ["prepare"]), "hold", "hold"].sort(),
-            );
+            assert.deepEqual(cluster.hosts.stepsOn("127.0.0.21").sort(), stepsOnWorker[version]);
             assert.deepEqual(cluster.stack.plan(), []);
         });
     });

@@ -33,10 +33,11 @@ export async function recordRelease(version: string): Promise<void> {
     try {
         cluster.configure(cluster.config());
         cluster.stack.upOrThrow();
-        const release: Release = {
-            access: accessOf(cluster),
-            state: JSON.parse(cluster.stack.export("--show-secrets")),
-        };
+        // The engine's source positions name the folder of this clone.
+        const state = cluster.stack
+            .export("--show-secrets")
+            .replaceAll(/(?<=project:\/\/\/)[^"]*?(?=node_modules\/)/g, "");
+        const release: Release = { access: accessOf(cluster), state: JSON.parse(state) };
         // The state contains the same scripts for each host. The compression window must reach from one copy to the
         // next.
         const params = { [constants.BROTLI_PARAM_LGWIN]: 24 };

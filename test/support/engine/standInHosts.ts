@@ -37,6 +37,7 @@ export class StandInHosts {
             join(folder, "authorized"),
             readFileSync(`${login}.pub`, "utf8") + readFileSync(`${next}.pub`, "utf8"),
         );
+        writeFileSync(join(folder, "commands"), "");
         const port = fixedPort ?? (await freePort("0.0.0.0"));
         const adopted = new HostFolder();
         writeFileSync(join(folder, "sshd_config"), configuration(port, folder, hostKeys, adopted.path));
