@@ -108,7 +108,7 @@ lost for good: see [Recovery](recovery.md).
 
 ## Results
 
-The results are a sample of many thousand combinations of fault and point: \`--seed NUMBER --cells NUMBER\` chooses one.
+The results are a sample of the many thousands of combinations of fault and point. \`--seed NUMBER --cells NUMBER\` draws such a sample.
 The table counts only the repairs by the version that was tested last. **A result says nothing about later changes of the steps.**
 \`npm run test:stale\` lists \`test:faults\` if the code has changed since.
 [results.jsonl](../test/faults/results.jsonl) has the version, the point and the time of the repair for each one.
