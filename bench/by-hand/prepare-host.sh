@@ -79,5 +79,5 @@ systemctl enable --quiet kubelet
 systemctl enable --quiet --now containerd
 wait "$checking"
 for image in "${images[@]}"; do
-  ctr --namespace k8s.io images import "$image" >/dev/null
+  ctr --namespace k8s.io images import --local "$image" >/dev/null
 done
