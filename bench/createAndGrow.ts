@@ -33,7 +33,7 @@ export async function createAndGrow(say: Say, { rounds = 3 }: BenchOptions): Pro
         words: [
             "Create: from running hosts without any of the software to a cluster with a load balancer, three " +
                 "masters and two workers, with all nodes Ready. Grow: from three masters to five. The bundle is on " +
-                "the hosts' disks. The script is the best one that we could write by hand " +
+                "the hosts' disks. The script is the best one that we could write " +
                 "([bench/by-hand](../bench/by-hand)). It uses the same bundle and checksums, runs in parallel what " +
                 "can run in parallel, and has one shared SSH connection to each host. Goals: 0.8 × and 0.85 ×.",
         ],

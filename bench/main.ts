@@ -24,11 +24,11 @@ import { upOfMany } from "./upOfMany";
 const benches: Bench[] = [
     {
         name: "create",
-        words: "create and grow on the lab's hosts, compared with a handwritten script",
+        words: "create and grow on the lab's hosts, compared with a shell script",
         run: createAndGrow,
     },
     { name: "cpu", words: "our share of the CPU time in a create", run: cpuShares },
-    { name: "workers", words: "20 workers that join at once, compared with a handwritten script", run: joinWorkers },
+    { name: "workers", words: "20 workers that join at once, compared with a shell script", run: joinWorkers },
     {
         name: "upgrade",
         words: "upgrade to the newest minor version, compared with kubeadm's documented sequence",

@@ -103,7 +103,7 @@ lost for good: see [Recovery](recovery.md).
 |---|---|
 | \`npm run test:hosts\` | Interrupts [whole steps](step-tests.md) without a cluster. It is a part of \`npm test\`. |
 | \`npm run test:long -- faults\` | Runs a fixed sample on a cluster ([result](tested.md#long-tests)). |
-| \`npm run test:faults\` | Runs the tests that have no result for the present code, which takes hours to days. You can stop it and continue later. \`--list\` only names them, and \`--again\` repeats the others, too. |
+| \`npm run test:faults\` | Runs the tests that have no result for the present code, which takes hours to days. You can stop it and continue later. \`--again\` repeats the others, too. \`--list\` names them. To find the points, the first run builds earlier Kubernetes versions and runs each operation on a lab cluster, also with \`--list\`. |
 | \`npm run test:faults -- --report\` | Writes this page. |
 
 ## Results
@@ -112,6 +112,7 @@ The results are a sample of the many thousands of combinations of fault and poin
 The table counts only the repairs by the version that was tested last. **A result says nothing about later changes of the steps.**
 \`npm run test:stale\` lists \`test:faults\` if the code has changed since.
 [results.jsonl](../test/faults/results.jsonl) has the version, the point and the time of the repair for each one.
+It also has the points that a run did not reach. No fault happened there, so they do not count.
 
 ${count("ok")} faults were repaired, ${count("wrong")} were not.
 
