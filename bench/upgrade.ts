@@ -27,8 +27,10 @@ export async function upgrade(say: Say, { rounds = 3 }: BenchOptions): Promise<S
     for (let round = 1; round <= rounds; round++) {
         own.push(await withLab(ownRound));
         say(`round ${round} of ${rounds}: ${rowOf("pulumi up", own).join(", ")}`);
+        sayProblems(say, own[round - 1]);
         byHand.push(await withLab(roundByHand));
         say(`round ${round} of ${rounds}: ${rowOf("script", byHand).join(", ")}`);
+        sayProblems(say, byHand[round - 1]);
     }
     const all = (side: Round[]) => side.map(({ milliseconds }) => milliseconds);
     return {
@@ -38,16 +40,16 @@ export async function upgrade(say: Say, { rounds = 3 }: BenchOptions): Promise<S
             `Three masters and two workers from Kubernetes ${from} to ${to}, while four clients write. The script ` +
                 "([bench/by-hand/upgrade.sh](../bench/by-hand/upgrade.sh)) follows " +
                 "[kubeadm's documentation](https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/): " +
-                "one node after another, after all hosts have the new images. Goals: 0.7 ×, 60 s for a master, and no " +
-                "failed request.",
+                "one node after another, after all hosts have the new images. Goals: 0.7 ×, no lost write, and no " +
+                "failed request, except while etcd's leadership moves.",
         ],
         tables: [
             {
-                titles: ["", "time", "one master", "writes", "failed requests"],
+                titles: ["", "time", "one master", "writes", "consistency errors", "failed requests"],
                 rows: [
                     rowOf("pulumi up", own),
                     rowOf("script", byHand),
-                    ["ratio", ratio(all(own), all(byHand)), ratio(turnsOf(own), turnsOf(byHand)), "", ""],
+                    ["ratio", ratio(all(own), all(byHand)), ratio(turnsOf(own), turnsOf(byHand)), "", "", ""],
                 ],
             },
         ],
@@ -55,8 +57,16 @@ export async function upgrade(say: Say, { rounds = 3 }: BenchOptions): Promise<S
         limits: [
             "`pulumi up` also updates etcd on each master before the upgrade, because etcd 3.7 needs this " +
                 "([Upgrades](operations/upgrades.md)). The script does not.",
+            "Writes and requests are the sums of all rounds. A consistency error is a lost write, a read of an " +
+                "older value, or an event that a watch misses or repeats.",
         ],
     };
+}
+
+function sayProblems(say: Say, { report }: Round): void {
+    for (const problem of [...report.violations, ...report.failures]) {
+        say(`  ${problem}`);
+    }
 }
 
 function rowOf(title: string, side: Round[]): string[] {
@@ -67,6 +77,7 @@ function rowOf(title: string, side: Round[]): string[] {
         seconds(side.map(({ milliseconds }) => milliseconds)),
         seconds(turnsOf(side)),
         sum(({ writes }) => writes),
+        sum(({ violations }) => violations.length),
         sum(({ failures }) => failures.length),
     ];
 }

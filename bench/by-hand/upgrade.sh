@@ -8,7 +8,7 @@ set -euo pipefail
 stage() {
   local images=images/node.tar
   [[ $1 != m* ]] || images+=" images/master.tar"
-  step "$1" stage on "$1" "cd $BUNDLE && cut -c 67- SHA256SUMS | xargs openssl dgst -sha256 -r | tr '*' ' ' | cmp - SHA256SUMS && for image in $images; do ctr --namespace k8s.io images import \$image; done"
+  step "$1" stage on "$1" "cd $BUNDLE && cut -c 67- SHA256SUMS | xargs openssl dgst -sha256 -r | tr '*' ' ' | cmp - SHA256SUMS && for image in $images; do ctr --namespace k8s.io images import --local \$image; done"
 }
 
 # maintain HOST apply|node: upgrades the node. kubelet restarts the static pods, so the next node waits for them.
