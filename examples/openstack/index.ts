@@ -13,18 +13,23 @@ const user = "debian";
 function machine(name: string) {
     const key = new tls.PrivateKey(`${name}-host-key`, { algorithm: "ED25519" });
     const hostKey = key.publicKeyOpenssh.apply((line) => line.trim());
-    const instance = new openstack.compute.Instance(name, {
+    const instance = new openstack.compute.Instance(
         name,
-        imageName: "debian-13-generic-amd64",
-        flavorName: "m1.medium",
-        keyPair: "ops",
-        networks: [{ name: "nodes" }],
-        userData: pulumi
-            .jsonStringify({
-                ssh_keys: { ed25519_private: key.privateKeyOpenssh, ed25519_public: hostKey },
-            })
-            .apply((config) => `#cloud-config\n${config}`),
-    });
+        {
+            name,
+            imageName: "debian-13-generic-amd64",
+            flavorName: "m1.medium",
+            keyPair: "ops",
+            networks: [{ name: "nodes" }],
+            userData: pulumi
+                .jsonStringify({
+                    ssh_keys: { ed25519_private: key.privateKeyOpenssh, ed25519_public: hostKey },
+                })
+                .apply((config) => `#cloud-config\n${config}`),
+        },
+        // A change of these would rebuild or replace all instances at once, and their nodes would be lost with their disks.
+        { ignoreChanges: ["imageName", "imageId", "userData", "keyPair"] },
+    );
     const booted = new remote.Command(`${name}-booted`, {
         connection: { host: instance.accessIpV4, user, hostKey, dialErrorLimit: 60 },
         create: "cloud-init status --wait || [ $? = 2 ]", // 2: done, with warnings
