@@ -9,5 +9,6 @@ if (existsSync(source)) {
     require("./loadTypeScript.js");
     require(source);
 } else {
+    require("./requireCompiled.js");
     require("../dist/npm/package/plugin.js");
 }

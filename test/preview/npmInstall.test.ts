@@ -59,8 +59,14 @@ describe("installation with npm", function () {
         assert.equal(runIn(project, "node", "--require", "tsx/cjs", "--print", differing), "[]");
     });
 
-    it("says what to do if npm did not compile the package", () => {
+    it("says at each entry point what to do if npm did not compile the package", () => {
         rmSync(join(installed, "dist"), { recursive: true, force: true });
-        assert.throws(() => runIn(folder, "node", "--eval", 'require("kubeadm-ha")'), /without --ignore-scripts/);
+        for (const [program, ...args] of [
+            ...["", "/program", "/signCertificate"].map((path) => ["node", "--eval", `require("kubeadm-ha${path}")`]),
+            [join(folder, "node_modules/.bin/kubeadm-ha"), "--help"],
+            [join(installed, "package/pulumi-resource-kubeadm-ha")],
+        ]) {
+            assert.throws(() => runIn(folder, program, ...args), /is not compiled[\s\S]*without --ignore-scripts/);
+        }
     });
 });

@@ -1,0 +1,3 @@
+// require("kubeadm-ha/program"): the program that reads a stack file.
+require("./requireCompiled.js");
+module.exports = require("../dist/npm/program/index.js");
