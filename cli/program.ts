@@ -119,6 +119,12 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
         .option("--ssh-key <file>", "default: your SSH agent, else ~/.ssh/id_*")
         .option("--ssh-config <file>", "such as ~/.ssh/config; then a host can be an alias")
         .option("--settings <file>", "YAML with more settings, as below kubeadm-ha:cluster")
+        .addOption(
+            new Option(
+                "--ci <system>",
+                "writes a workflow that previews pull requests; without hosts, only that",
+            ).choices(["github", "gitlab"]),
+        )
         .option("-s, --stack <name>", "is created unless it exists", "prod")
         .option("--cwd <folder>", "folder of the project", folder)
         .option("-y, --yes", "approves the fingerprints without asking")

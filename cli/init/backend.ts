@@ -5,6 +5,8 @@ import { type Project, projectName } from "./project";
 
 /** The Pulumi backend in which a project gets its stack. */
 export class Backend {
+    readonly url: string;
+    readonly needsPassphrase: boolean;
     private readonly hasStack: boolean;
     private readonly flag: string;
 
@@ -22,10 +24,11 @@ export class Backend {
             );
         }
         const { secretsprovider, encryptionsalt } = project.stackSettings;
-        const hasOwnKeys =
-            /^https?:/.test(JSON.parse(stdout).url) || (secretsprovider ?? "passphrase") !== "passphrase";
+        this.url = JSON.parse(stdout).url;
+        const hasOwnKeys = /^https?:/.test(this.url) || (secretsprovider ?? "passphrase") !== "passphrase";
+        this.needsPassphrase = Boolean(encryptionsalt) || !hasOwnKeys;
         const passphrase = environment.PULUMI_CONFIG_PASSPHRASE ?? environment.PULUMI_CONFIG_PASSPHRASE_FILE;
-        if ((encryptionsalt || !hasOwnKeys) && passphrase === undefined) {
+        if (this.needsPassphrase && passphrase === undefined) {
             throw new Error(
                 "The stack needs a passphrase, which encrypts the cluster's keys in the state. Set PULUMI_CONFIG_PASSPHRASE or PULUMI_CONFIG_PASSPHRASE_FILE, then run this again. Keep the passphrase: every 'pulumi up' needs it.",
             );

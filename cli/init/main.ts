@@ -4,8 +4,9 @@ import { fullPath } from "../../config/files/readText";
 import { commandLine } from "../commandLine";
 import type { Backends } from "../stack/stack";
 import { Backend } from "./backend";
-import { Project, writeAll } from "./project";
-import { type InitOptions, requestOf, withDefaultKey } from "./request";
+import { ciSetUp } from "./ci";
+import { type Files, Project, writeAll } from "./project";
+import { asksOnlyForCi, type InitOptions, requestOf, withDefaultKey } from "./request";
 import { Survey } from "./survey";
 import { type User, userAtTerminal } from "./user";
 
@@ -33,32 +34,55 @@ async function write(options: InitOptions, backends: Backends, user: User): Prom
     if (!/^([\w.-]+\/){0,2}[\w.-]{1,100}$/.test(options.stack)) {
         throw new Error(`--stack ${options.stack}: the name of a stack has only letters, digits, '-', '_' and '.'.`);
     }
-    const { hosts, settings } = requestOf(options);
+    const request = asksOnlyForCi(options) ? undefined : requestOf(options);
     if (!existsSync(options.cwd)) {
         throw new Error(`The folder ${resolve(options.cwd)} does not exist.`);
     }
     process.chdir(options.cwd);
     const project = new Project(options.stack);
+    if (!request && !project.hasCluster) {
+        throw new Error(
+            `There is no cluster in ${project.stackFile} for a workflow to preview. Name its stack with --stack, or the hosts of a new one with --master.`,
+        );
+    }
     const [environment] = await backends(options.stack);
     const backend = new Backend(environment, options.stack, project);
+    const ci = options.ci ? ciSetUp(options.ci, options.stack, backend) : { files: new Map(), advice: [] };
+    if (!request) {
+        const done = changesOf(ci.files);
+        writeAll(ci.files, () => {});
+        user.say([...done, ...ci.advice].join("\n"));
+        return environment;
+    }
+    const { hosts, settings } = request;
     const secrets = backend.secrets();
     const survey = new Survey(
         { hosts, settings: secrets.sshPrivateKey ? settings : withDefaultKey(settings) },
         secrets,
         user,
     );
-    const files = project.files(await survey.configuration(options.from !== undefined), survey.trust);
-    const done = [...files.keys()].map(
-        (file) => `${existsSync(fullPath(file)) ? "Added to" : "Created"} ${normalize(file)}`,
-    );
+    const config = await survey.configuration(options.from !== undefined);
+    const files = new Map([...project.files(config, survey.trust), ...ci.files]);
+    const done = changesOf(files);
     writeAll(files, () => {
         backend.select();
         if (survey.sudoPassword) {
             backend.setSecret("sudoPassword", survey.sudoPassword);
         }
     });
-    user.say([...done, `The stack ${options.stack} is selected. Its settings are in ${project.stackFile}.`].join("\n"));
+    user.say(
+        [
+            ...done,
+            `The stack ${options.stack} is selected. Its settings are in ${project.stackFile}.`,
+            ...ci.advice,
+        ].join("\n"),
+    );
     return environment;
+}
+
+/** What writing these files does. */
+function changesOf(files: Files): string[] {
+    return [...files.keys()].map((file) => `${existsSync(fullPath(file)) ? "Added to" : "Created"} ${normalize(file)}`);
 }
 
 /**
@@ -71,6 +95,9 @@ export async function run(
     check: (environment: NodeJS.ProcessEnv) => Promise<number>,
 ): Promise<number> {
     const environment = await init(options, backends);
+    if (asksOnlyForCi(options)) {
+        return 0;
+    }
     // Without a Pulumi CLI on the PATH, a clone uses its own.
     const up = environment.PATH === process.env.PATH ? "pulumi up" : "npm run pulumi -- up";
     const status = await check(environment);

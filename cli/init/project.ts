@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, relative, resolve } from "node:path";
 import { fullPath, readText } from "../../config/files/readText";
@@ -91,10 +91,29 @@ export class Project {
             files.set("package.json", withScripts(manifest));
         }
         if (knownHosts.added) {
-            files.set(knownHosts.file, (textOf(knownHosts.file) ?? "").replace(/[^\n]$/, "$&\n") + knownHosts.added);
+            files.set(knownHosts.file, withLines(knownHosts.file, knownHosts.added));
+        }
+        const unignored = missingIgnores(config);
+        if (unignored) {
+            files.set(".gitignore", withLines(".gitignore", unignored));
         }
         return new Map([...files].filter(([file, text]) => text !== textOf(file)));
     }
+}
+
+function withLines(file: string, lines: string): string {
+    return (textOf(file) ?? "").replace(/[^\n]$/, "$&\n") + lines;
+}
+
+/** The lines that .gitignore lacks: for what npm and the documented commands write here, and for a login key in this folder. */
+function missingIgnores({ ssh }: ClusterConfig): string {
+    const bare = (line: string): string => line.trim().replace(/^\/|\/$/g, "");
+    const present = (textOf(".gitignore") ?? "").split("\n").map(bare);
+    const key = ssh?.privateKeyFile?.startsWith("./") ? [ssh.privateKeyFile.slice(1)] : [];
+    return ["node_modules", "kubeconfig", "plan.json", ...key]
+        .filter((line) => !present.some((other) => `${bare(line)}/`.startsWith(`${other}/`)))
+        .map((line) => `${line}\n`)
+        .join("");
 }
 
 /** Adds the missing ones of the scripts that the docs and the hosts' messages name: `npm run status`. */
@@ -114,7 +133,8 @@ export function writeAll(files: Files, finish: () => void): void {
     try {
         for (const [file, text] of files) {
             const path = fullPath(file);
-            before.set(path, existsSync(path) ? readFileSync(path) : undefined);
+            const newFolder = mkdirSync(dirname(path), { recursive: true });
+            before.set(newFolder ?? path, existsSync(path) ? readFileSync(path) : undefined);
             writeFileSync(path, text);
         }
         finish();
@@ -123,7 +143,7 @@ export function writeAll(files: Files, finish: () => void): void {
             if (present) {
                 writeFileSync(path, present);
             } else {
-                rmSync(path, { force: true });
+                rmSync(path, { force: true, recursive: true });
             }
         }
         throw error;
@@ -136,12 +156,12 @@ function inPackage(file: string): string {
         return createRequire(resolve("index.js")).resolve(`kubeadm-ha/${file}`);
     } catch {
         throw new Error(
-            `kubeadm-ha is not installed in ${resolve()}. Run 'npm install' with its Git URL or archive there first.`,
+            `kubeadm-ha is not installed in ${resolve()}. Run 'npm install' with its archive there first (docs/install.md).`,
         );
     }
 }
 
-function textOf(file: string): string | undefined {
+export function textOf(file: string): string | undefined {
     return existsSync(fullPath(file)) ? readText(file).text : undefined;
 }
 

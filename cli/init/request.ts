@@ -10,6 +10,7 @@ import { exampleVersion } from "../../config/schema/kubernetesVersions";
 import { privateKeyForm } from "../../config/ssh/privateKey";
 import type { Host } from "./configuration";
 import { parseTarget } from "./target";
+import type { CiSystem } from "./workflow";
 
 export interface InitOptions {
     master?: string[];
@@ -22,6 +23,7 @@ export interface InitOptions {
     sshKey?: string;
     sshConfig?: string;
     settings?: string;
+    ci?: CiSystem;
     stack: string;
     cwd: string;
     yes?: boolean;
@@ -39,6 +41,11 @@ export interface Request {
 
 export const endpointAdvice =
     "Add --load-balancer HOST to set up nginx there, --virtual-ip ADDRESS to let the masters share an address, or --endpoint HOST:PORT for your own load balancer.";
+
+/** Whether no flag describes a cluster, so that `init` only adds a workflow to a project. */
+export function asksOnlyForCi({ ci, stack, cwd, yes, ...ofCluster }: InitOptions): boolean {
+    return ci !== undefined && Object.values(ofCluster).every((value) => value === undefined);
+}
 
 /** @throws Error if a flag or the file of settings has a mistake */
 export function requestOf(options: InitOptions): Request {

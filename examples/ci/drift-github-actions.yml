@@ -27,7 +27,7 @@ jobs:
       - uses: pulumi/actions@v6
         with:
           pulumi-version: 3.279.0
-      - run: npm ci --ignore-scripts
+      - run: npm ci --ignore-scripts # from a Git URL: npm ci --allow-git=root
       - run: pulumi preview --stack prod --refresh --diff --expect-no-changes
         env:
           PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }} # or PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}

@@ -13,6 +13,6 @@ drift:
   before_script:
     - curl -fsSL "https://get.pulumi.com/releases/sdk/pulumi-v$PULUMI_VERSION-linux-x64.tar.gz" | tar -xzC /opt
     - export PATH="/opt/pulumi:$PATH"
-    - npm ci --ignore-scripts
+    - npm ci --ignore-scripts # from a Git URL: npm ci --allow-git=root
   script:
     - pulumi preview --stack prod --refresh --diff --expect-no-changes

@@ -1,6 +1,7 @@
 # Previews every pull request, and fails if it would remove a master, unless a label allows that.
-# Copy this file to .github/workflows/preview.yml; "prod" is the stack's name. Make the job a required check. Let code
-# owners review changes in .github/ and ci/: the job uses the pull request's own copy of both.
+# To copy it into your project: npx kubeadm-ha init --ci github
+# Make the job a required check. It uses the pull request's own copy of this file and of check-plan. So let code owners
+# review changes in .github/, package.json, package-lock.json and the archive of kubeadm-ha (in a clone: cli/checkPlan/).
 name: preview
 on:
   pull_request:
@@ -33,7 +34,7 @@ jobs:
       - uses: pulumi/actions@v6
         with:
           pulumi-version: 3.279.0
-      - run: npm ci --ignore-scripts
+      - run: npm ci --ignore-scripts # from a Git URL: npm ci --allow-git=root
 
       - name: Preview
         id: preview

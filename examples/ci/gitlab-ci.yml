@@ -1,6 +1,7 @@
 # Previews every merge request, and fails if it would remove a master, unless a label allows that.
-# Copy this file to .gitlab-ci.yml; "prod" is the stack's name. Let code owners review changes in this file and in ci/:
-# the job uses the merge request's own copy of both.
+# To copy it into your project: npx kubeadm-ha init --ci gitlab
+# The job uses the merge request's own copy of this file and of check-plan. So let code owners review changes in this
+# file, package.json, package-lock.json and the archive of kubeadm-ha (in a clone: cli/checkPlan/).
 # A pipeline has the labels from the time of its creation. After you set the label, run a new pipeline, not a retry.
 
 # A newer commit cancels an outdated preview.
@@ -22,7 +23,7 @@ preview:
   before_script:
     - curl -fsSL "https://get.pulumi.com/releases/sdk/pulumi-v$PULUMI_VERSION-linux-x64.tar.gz" | tar -xzC /opt
     - export PATH="/opt/pulumi:$PATH"
-    - npm ci --ignore-scripts
+    - npm ci --ignore-scripts # from a Git URL: npm ci --allow-git=root
   script:
     # A failed preview does not end the job yet: plan.json contains the reason.
     - failed=0; pulumi preview --stack prod --json > plan.json || failed=$?
