@@ -68,6 +68,7 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
     )
         .argument("[plan.json]", "default: stdin")
         .option("--allow-removing-masters", "lets the plan remove masters and etcd members")
+        .option("--resources", "also names the resources that change")
         .addOption(json())
         .action(async (file, options) => {
             process.exitCode = await require("./checkPlan/main").run(file, options);

@@ -10,6 +10,8 @@ import { upgradeOf } from "./upgrade";
 export interface CheckOptions {
     /** Allows the plan to remove masters and etcd members. Default: false. */
     allowRemovingMasters?: boolean;
+    /** Names the resources that change. Default: false. */
+    resources?: boolean;
 }
 
 /** Why a plan is refused. */

@@ -20,7 +20,11 @@ export function judgePlan(text: string, options: CheckOptions): Judgement {
     const parts = partsOf(plan.resources);
     const findings = checkPlan(parts, options);
     const passes = findings.length === 0;
-    return { passes, findings, words: planInWords(plan, parts) + (passes ? "" : `\n${refusal(findings)}`) };
+    return {
+        passes,
+        findings,
+        words: planInWords(plan, parts, options.resources) + (passes ? "" : `\n${refusal(findings)}`),
+    };
 }
 
 function refusal(findings: Finding[]): string {

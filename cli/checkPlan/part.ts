@@ -1,4 +1,4 @@
-import { clusterType, externalEtcdType, pkiType } from "../../components/pulumi/clusterTypes";
+import { clusterType, externalEtcdType, loadBalancerType, pkiType } from "../../components/pulumi/clusterTypes";
 import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
 import { stepTypes } from "../../components/pulumi/pluginTypes";
 import { type Kind, kindOf, workerOf } from "../../components/pulumi/resourceNames";
@@ -8,7 +8,7 @@ import type { PlannedResource } from "./plan";
 export interface Part {
     /** Type of its component, or `workerType` for a worker. Undefined for resources outside a cluster. */
     type?: string;
-    /** Name of the node or etcd member: cluster and host. Undefined for other parts. */
+    /** Name of the node, etcd member or load balancer: cluster and host. Undefined for other parts. */
     node?: string;
     /** The component, if the plan changes it. */
     component?: PlannedResource;
@@ -36,7 +36,7 @@ export function partsOf(plan: PlannedResource[]): Part[] {
         const type = worker ? workerType : isStep ? clusterType : below;
         const isComponent = !isStep && types.length === cluster + top + 1;
         const nodeName = worker ?? (isComponent ? name : parent);
-        const node = isNodeType(type) ? nodeName : undefined;
+        const node = isHostType(type) ? nodeName : undefined;
         const key = `${node ? 0 : 1} ${node ?? ""} ${type ?? ""}`;
         const part = parts.get(key) ?? { type, node, resources: [] };
         parts.set(key, part);
@@ -59,6 +59,6 @@ export function isRenewalClock({ name, types }: PlannedResource): boolean {
     return types.includes(pkiType) && name.endsWith("-pki-renewal");
 }
 
-function isNodeType(type?: string): boolean {
-    return type === masterType || type === workerType || type === etcdMemberType;
+function isHostType(type?: string): boolean {
+    return type === masterType || type === workerType || type === etcdMemberType || type === loadBalancerType;
 }

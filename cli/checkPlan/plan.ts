@@ -1,5 +1,6 @@
 import { basename } from "node:path";
 import { z } from "zod";
+import { isSummary } from "../../components/cluster/summary";
 import { maintainedVersion } from "../../components/hostFiles/maintainCommand";
 import { clusterType } from "../../components/pulumi/clusterTypes";
 import { stashType, stepTypes } from "../../components/pulumi/pluginTypes";
@@ -8,8 +9,8 @@ import { attemptSuffix } from "../../components/pulumi/resourceNames";
 const stepFiles = z.record(z.string(), z.unknown()).optional().catch(undefined);
 
 /**
- * The fields that are read from a resource's state. Of its inputs and outputs, only a step's command and its files are
- * read, which have no secrets: a value that is never read cannot be printed.
+ * The fields that are read from a resource's state. Of its inputs and outputs, only a step's command, its files and their
+ * digest are read, which have no secrets: a value that is never read cannot be printed.
  */
 const state = z.object({
     parent: z.string().optional(),
@@ -18,7 +19,8 @@ const state = z.object({
         .object({
             update: z.unknown(),
             files: stepFiles,
-            input: z.object({ files: stepFiles }).optional().catch(undefined),
+            digest: z.unknown(),
+            input: z.object({ files: stepFiles, number: z.unknown().optional() }).optional().catch(undefined),
         })
         .partial()
         .default({}),
@@ -37,15 +39,21 @@ const planFile = z.object({
         }),
     ),
     changeSummary: z.record(z.string(), z.number()),
-    diagnostics: z.array(z.object({ message: z.string(), severity: z.string() })).default([]),
+    diagnostics: z
+        .array(z.object({ message: z.string(), severity: z.string(), urn: z.string().optional() }))
+        .default([]),
 });
 
 export interface Plan {
     stack: string;
     /** The changed resources, and the stack itself. The engine leaves out unchanged ones. */
     resources: PlannedResource[];
-    /** Number of unchanged resources. */
-    unchanged: number;
+    /** The engine's number of resources, by operation. */
+    counts: Record<string, number>;
+    /** What the preview says that the run does, for each cluster (components/cluster/summary.ts). */
+    summaries: { cluster: string; text: string }[];
+    /** Whether a file for the login was missing, as is usual in CI. Then the plan updates steps that may stay the same. */
+    lacksLogin: boolean;
 }
 
 /** A planned operation on one resource. */
@@ -62,6 +70,8 @@ export interface PlannedResource {
     parent?: string;
     /** Names of the inputs that change, and of a step's files. */
     changed: string[];
+    /** Whether a step is known to get another command or stdin, and not only another connection. */
+    hasNewInput: boolean;
     /** Whether it is only removed from the state, without running its delete command. */
     retained: boolean;
     /** Old and new Kubernetes version of the node: "1.36.3". Only set for a node's resource. */
@@ -103,11 +113,23 @@ export function readPlan(text: string): Plan {
                 name,
                 parent: parent === undefined ? undefined : partsOfUrn(parent).name,
                 changed: stepTypes.includes(types[types.length - 1]) ? changes : (diffReasons ?? changes),
+                hasNewInput:
+                    changes.length > 0 ||
+                    typeof attempt?.newState?.inputs.input?.number === "number" ||
+                    oldState?.inputs.digest !== newState?.inputs.digest,
                 retained: oldState?.retainOnDelete ?? false,
                 versions: { old: versionIn(oldState), new: versionIn(newState) },
             };
         });
-    return { stack: partsOfUrn(steps[0].urn).stack, resources, unchanged: changeSummary.same ?? 0 };
+    const summaries = diagnostics.flatMap(({ urn = "", message }) =>
+        urn.includes(`${clusterType}::`) && isSummary(message)
+            ? [{ cluster: partsOfUrn(urn).name, text: printable(message.trim()) }]
+            : [],
+    );
+    const lacksLogin = diagnostics.some(({ message }) =>
+        /(does not exist \(|cannot be read).*; the preview continues without it/.test(message),
+    );
+    return { stack: partsOfUrn(steps[0].urn).stack, resources, counts: changeSummary, summaries, lacksLogin };
 }
 
 function isAttempt(urn: string): boolean {

@@ -33,7 +33,7 @@ describe("add-ons in a state of an earlier version, without an API server", func
             listed.map(({ operation, type }) => `${operation} ${type.split(":").at(-1)}`),
             ["create Release", "create CustomResourceDefinition", "create Sample"],
         );
-        const { passes, words } = judgePlan(planFile, { allowRemovingMasters: false });
+        const { passes, words } = judgePlan(planFile, { resources: true });
         assert.ok(passes, words);
         assert.match(words, /listed-greeting/);
     });

@@ -1,3 +1,5 @@
+import { isSummary } from "../../../components/cluster/summary";
+
 /** Fields of a step that check-plan reads. All other fields change from run to run. */
 interface Step {
     op: string;
@@ -18,7 +20,16 @@ interface State {
  * with one line for each step, sorted. check-plan still accepts it as a plan.
  */
 export function reducedPlan(planFile: string): string {
-    const { steps, changeSummary } = JSON.parse(planFile) as { steps: Step[]; changeSummary: Record<string, number> };
+    const {
+        steps,
+        changeSummary,
+        diagnostics = [],
+    } = JSON.parse(planFile) as {
+        steps: Step[];
+        changeSummary: Record<string, number>;
+        diagnostics?: { message: string }[];
+    };
+    const summaries = diagnostics.filter(({ message }) => isSummary(message));
     const lines = steps.map(({ op, urn, oldState, newState, diffReasons }) => {
         const [before, after] = [oldState, newState].map((state) => state?.inputs?.files);
         // Unknown files are a text.
@@ -33,7 +44,7 @@ export function reducedPlan(planFile: string): string {
             diffReasons: diffReasons?.sort(),
         });
     });
-    return `{"changeSummary":${JSON.stringify(changeSummary)},"steps":[\n${lines.sort().join(",\n")}\n]}\n`;
+    return `{"changeSummary":${JSON.stringify(changeSummary)},"diagnostics":${JSON.stringify(summaries)},"steps":[\n${lines.sort().join(",\n")}\n]}\n`;
 }
 
 /** @param changed paths of files whose text changes; it is replaced by `text` */

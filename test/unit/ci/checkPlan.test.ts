@@ -28,7 +28,7 @@ const step = (op: string, name: string, state: object = {}): Step => ({
 });
 
 function judge(...steps: Step[]): Judgement {
-    return judgePlan(JSON.stringify({ steps, changeSummary: {} }), {});
+    return judgePlan(JSON.stringify({ steps, changeSummary: {} }), { resources: true });
 }
 
 describe("CI check of a plan", () => {
@@ -60,6 +60,31 @@ describe("CI check of a plan", () => {
             assert.equal(allowed.passes, verdict !== "is refused with the label too");
         });
     }
+
+    it("begins with the preview's summary, and names resources only on request", () => {
+        const { words } = judgePlan(planOf("grow"), {});
+        assert.match(words, /^### Plan of plan\n\nKubernetes 1\.37\.2 at .* m6 joins\.\n\n- /);
+        assert.doesNotMatch(words, /hold|stage|back-ends/);
+        assert.match(judgePlan(planOf("grow"), { resources: true }).words, /^ {2}- create hold, host, join/m);
+    });
+
+    it("counts as the engine does", () => {
+        const plan = JSON.stringify({ steps: [step("create", "join")], changeSummary: { create: 66, same: 1 } });
+        assert.match(judgePlan(plan, {}).words, /^Resources: 66 to create, 1 unchanged$/m);
+    });
+
+    it("says what happens to a host that stays", () => {
+        const encrypts = (cluster) => ({ op: "create", urn: urn("command:remote:Command", `${cluster}-encryption`) });
+        for (const [expected, ...steps] of [
+            [/\) only gets new scripts$/m, step("update", "host")],
+            [/\) is drained, and stays cordoned$/m, step("update", "host"), step("create", "drain")],
+            [/\) is uncordoned$/m, step("delete", "drain-undo")],
+            [/\) gets other encryption keys, and restarts its control plane/, step("update", "node"), encrypts("prod")],
+            [/\) is compared with the configuration/, step("update", "node"), encrypts("other")],
+        ]) {
+            assert.match(judge(...steps).words, expected);
+        }
+    });
 
     it("refuses the rest of an interrupted removal of a master", () => {
         assert.match(judge({ op: "delete", urn: parent, oldState: {} }).words, /Refused[\s\S]*prod-m1 leaves/);
@@ -150,7 +175,7 @@ describe("CI check of a plan", () => {
         const stack = { op: "same", urn: "urn:pulumi:prod::kubeadm-ha::pulumi:pulumi:Stack::kubeadm-ha-prod" };
         assert.match(judge(stack).words, /Nothing changes/);
         const own = { op: "delete", urn: "urn:pulumi:prod::kubeadm-ha::random:index/randomPet:RandomPet::pet" };
-        assert.match(judge(stack, own).words, /outside the cluster\*\*: delete pet/);
+        assert.match(judge(stack, own).words, /outside the cluster\*\*: 1 to delete\n {2}- delete pet/);
     });
 
     it("prints no values of inputs, outputs, configuration or differences", () => {
@@ -158,7 +183,7 @@ describe("CI check of a plan", () => {
         const state = { parent, inputs: { stdin: value }, outputs: { stdout: value } };
         const steps = [{ ...step("update", "join", state), newState: state, detailedDiff: { stdin: value } }];
         const plan = JSON.stringify({ config: { "kubeadm-ha:x": value }, steps, changeSummary: { update: 1 } });
-        const { words } = judgePlan(plan, {});
+        const { words } = judgePlan(plan, { resources: true });
         assert.match(words, /update join/);
         assert.doesNotMatch(words, /hunter2/);
     });
@@ -235,5 +260,13 @@ describe("CI check of a plan", () => {
             diffReasons: ["update"],
         };
         assert.match(JSON.stringify(judge(retry)), /rolling update/);
+    });
+
+    it("does not take a login key that CI lacks for a change of the hosts", () => {
+        const steps = ["hold", "host", "node"].map((name) => step("update", name));
+        const message = '"key" does not exist (paths are relative to the project); the preview continues without it';
+        const plan = { steps, changeSummary: { update: 3 }, diagnostics: [{ severity: "warning", message }] };
+        assert.match(judgePlan(JSON.stringify(plan), {}).words, /\) keeps running as it is\n[\s\S]*lacked a file/);
+        assert.match(judge(...steps).words, /has a new address or login/);
     });
 });

@@ -1,0 +1,42 @@
+import type { Part } from "./part";
+import type { PlannedResource } from "./plan";
+
+/** The two halves of a replacement. The engine lists the replacement itself, too. */
+const halves = ["create-replacement", "delete-replaced"];
+
+/** Lists the operations, with changed inputs in brackets: "create join, prepare; update back-ends (nginx.conf.new)". */
+export function operations({ node, component, resources }: Part): string {
+    const groups = new Map<string, Set<string>>();
+    const add = (resource: PlannedResource, name: string) => {
+        if (!halves.includes(resource.operation)) {
+            const inputs = [...resource.changed].sort().join(", ");
+            const group = [verb(resource), inputs].join("|");
+            groups.set(group, (groups.get(group) ?? new Set()).add(name));
+        }
+    };
+    for (const resource of resources) {
+        add(resource, node ? shortName(resource, node) : resource.name);
+    }
+    if (component && (!node || resources.length === 0)) {
+        add(component, component.name);
+    }
+    return [...groups]
+        .map(([group, names]) => {
+            const [operation, inputs] = group.split("|");
+            return `${operation} ${[...names].sort().join(", ")}${inputs && ` (${inputs})`}`;
+        })
+        .sort()
+        .join("; ");
+}
+
+function verb({ operation, retained }: PlannedResource): string {
+    return operation === "delete" && retained ? "drop" : operation;
+}
+
+/** Returns a step's name without the node's name. A key, a request and a certificate are all called "certificate". */
+function shortName({ types, name }: PlannedResource, node: string): string {
+    if (types.at(-1)?.startsWith("tls:") || types.at(-1) === "command:local:Command") {
+        return "certificate";
+    }
+    return name.startsWith(`${node}-`) ? name.slice(node.length + 1) : name;
+}
