@@ -1,11 +1,11 @@
 import { type SpawnSyncReturns, spawn } from "node:child_process";
-import { endOrphans } from "../cli/stack/orphans";
+import { endOrphans, startedFor } from "../cli/stack/orphans";
 import { pulumiSync } from "../cli/stack/pulumiSync";
 import { projectFolder } from "./projectState";
 import { withTemporaryFolder } from "./temporaryFolder";
 
 /** The stack of the lab. */
-const devStack = "dev";
+export const devStack = "dev";
 
 /** Commands that need no stack, or that manage stacks. */
 const withoutStack = [
@@ -69,12 +69,12 @@ export function runPulumi(args: string[], environment: NodeJS.ProcessEnv): Promi
         new Promise<number>((resolve, reject) => {
             const leaveToPulumi = () => {};
             process.on("SIGINT", leaveToPulumi);
-            const env = { ...environment, TMPDIR };
+            const env = { ...environment, TMPDIR, [startedFor]: projectFolder };
             const child = spawn("pulumi", args, { cwd: projectFolder, env, stdio: "inherit" });
             process.on("SIGTERM", () => child.kill("SIGTERM"));
             child.on("error", reject);
             child.on("close", (status, signal) => {
-                endOrphans();
+                endOrphans(projectFolder);
                 resolve(signal ? 130 : (status ?? 1));
             });
         });

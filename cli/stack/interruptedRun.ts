@@ -34,7 +34,7 @@ export function clearInterruptedRun(
     }
     const { name: project } = parse(readFileSync(join(folder, "Pulumi.yaml"), "utf8")) as { name: string };
     for (const words of [
-        ...endOrphans(),
+        ...endOrphans(folder),
         ...clearDeadLocks(environment.PULUMI_BACKEND_URL, project, stack.stdout.trim()),
     ]) {
         say(words);

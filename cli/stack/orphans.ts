@@ -1,4 +1,5 @@
 import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 
 /** A process as `ps` lists it. */
 interface Process {
@@ -13,13 +14,16 @@ const servesAnEngine = /(^|\/)pulumi-(resource|language)-|@pulumi\/pulumi\/cmd\/
 /** Processes that, like process 1, become the parent of a process whose parent has ended. */
 const adopters = /^(\S*\/)?(systemd|init|launchd)( |$)/;
 
+/** An engine that we start has this variable, with the folder of its program. Its plugins and its program inherit it. */
+export const startedFor = "KUBEADM_HA_STARTED_FOR";
+
 /**
- * Ends the plugins and programs that killed engines have left. Some would end by themselves after minutes. A program
- * may never end, and keeps trying to reach its engine.
+ * Ends the plugins and programs that killed engines have left, if we have started these engines for the program in this
+ * folder. Some would end by themselves after minutes. A program may never end, and keeps trying to reach its engine.
  * @returns a message, if there were any
  */
-export function endOrphans(): string[] {
-    const orphans = findOrphans();
+export function endOrphans(folder: string): string[] {
+    const orphans = findOrphans(folder);
     for (const pid of orphans) {
         end(pid);
     }
@@ -28,10 +32,18 @@ export function endOrphans(): string[] {
         : [];
 }
 
-/** Returns the process IDs of the orphans that run on this machine now. */
-export function findOrphans(): number[] {
+/** Returns the process IDs of the orphans of the engines that we have started for this folder. */
+export function findOrphans(folder: string): number[] {
     const { stdout } = spawnSync("ps", ["-A", "-ww", "-o", "pid=,ppid=,command="], { encoding: "utf8" });
-    return orphansOf(stdout);
+    return orphansOf(stdout).filter((pid) => environmentOf(pid).includes(`${startedFor}=${folder}`));
+}
+
+function environmentOf(pid: number): string[] {
+    try {
+        return readFileSync(`/proc/${pid}/environ`, "utf8").split("\0");
+    } catch {
+        return []; // it has ended, or belongs to another user, or this is not Linux
+    }
 }
 
 /** Returns the process IDs of the orphans in `table`, which has a line "PID PARENT COMMAND" for each process. */

@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { findOrphans } from "../../cli/stack/orphans";
 import type { FaultCluster } from "./faultCluster";
 import { containersOn, differences, filesOn, stepsAtWork } from "./leftovers";
@@ -37,9 +36,7 @@ export async function whatIsWrong(
 
 /** Lists plugins and programs of this stack that still run after their engine has ended. */
 function enginesLeft({ stack }: FaultCluster): string[] {
-    return findOrphans()
-        .filter((pid) => readFileSync(`/proc/${pid}/environ`, "utf8").includes(stack.folder))
-        .map((pid) => `process ${pid} has outlived its engine`);
+    return findOrphans(stack.programFolder).map((pid) => `process ${pid} has outlived its engine`);
 }
 
 /** Lists locks and pending operations in the backend. */

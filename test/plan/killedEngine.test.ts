@@ -51,7 +51,7 @@ describe("recovery from a killed engine", function () {
         const { output } = cluster.stack.upAgain();
         assert.match(output, /^Ended plugins or programs that a killed engine had left running \(process/);
         assert.match(output, /^error: the stack is currently locked by 1 lock/m);
-        assert.deepEqual(endOrphans(), []);
+        assert.deepEqual(endOrphans(cluster.stack.programFolder), []);
         writeFileSync(file, lock);
     });
 

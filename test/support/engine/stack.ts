@@ -19,6 +19,8 @@ import type { HostReport } from "../../../cli/check/report";
 import type { Result } from "../../../cli/cis/report";
 import type { Finding } from "../../../cli/findings";
 import { clearInterruptedRun } from "../../../cli/stack/interruptedRun";
+import { startedFor } from "../../../cli/stack/orphans";
+import type { HostReport } from "../../../components/hostReport/checkReport";
 import type { ClusterConfig } from "../../../config/schema/cluster";
 import { pulumiEnvironment } from "../../../toolchain/locate";
 import { projectFolder } from "../../../toolchain/projectState";
@@ -340,13 +342,8 @@ export class TestStack {
         if (error) {
             throw error;
         }
-        return {
-            status: status ?? 1,
-            output:
-                args.includes("--json") || args[0] === "stack"
-                    ? stdout + (status === 0 ? "" : stderr)
-                    : stdout + stderr,
-        };
+        const isData = status === 0 && (args.includes("--json") || args[0] === "stack");
+        return { status: status ?? 1, output: isData ? stdout : stdout + stderr };
     }
 
     /** The engine's command. If the stack has names, it runs with a different /etc/hosts. */
@@ -369,6 +366,7 @@ export class TestStack {
             PATH: [...this.paths, environment.PATH].join(delimiter),
             // The Kubernetes plugin leaves kubeconfigs there.
             TMPDIR: join(this.folder, "tmp"),
+            [startedFor]: this.programFolder,
             ...this.variables,
         };
     }

@@ -1,5 +1,8 @@
 import { strict as assert } from "node:assert";
-import { orphansOf } from "../../../cli/stack/orphans";
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
+import { findOrphans, orphansOf, startedFor } from "../../../cli/stack/orphans";
 
 describe("leftover processes of a killed engine", () => {
     const program = "/usr/bin/node /p/node_modules/@pulumi/pulumi/cmd/run --engine 127.0.0.1:4000 /p";
@@ -26,5 +29,27 @@ describe("leftover processes of a killed engine", () => {
   501   500 /c/bin/pulumi-resource-tls 127.0.0.1:4001
   502     1 tail -f pulumi.log`;
         assert.deepEqual(orphansOf(table), []);
+    });
+
+    it("are only those of engines that we have started for this project", async () => {
+        const folder = `/projects/${process.pid}`;
+        const script = "(exec -a pulumi-resource-test sleep 30) >/dev/null 2>&1 & echo $!";
+        const pids = [folder, `${folder}/other`, undefined].map((mark) =>
+            Number(execFileSync("bash", ["--norc", "-c", script], { env: { ...process.env, [startedFor]: mark } })),
+        );
+        try {
+            while (!pids.every((pid) => readFileSync(`/proc/${pid}/cmdline`, "utf8").startsWith("pulumi-"))) {
+                await sleep(10);
+            }
+            // Whether the first one counts as an orphan depends on which process adopts it here. test/plan kills a real engine.
+            assert.deepEqual(
+                findOrphans(folder).filter((pid) => pid !== pids[0]),
+                [],
+            );
+        } finally {
+            for (const pid of pids) {
+                process.kill(pid);
+            }
+        }
     });
 });
