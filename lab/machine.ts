@@ -41,6 +41,17 @@ export class Machine {
         return listed || (builtIn === "" ? undefined : false);
     }
 
+    /**
+     * Whether this process lacks CAP_NET_ADMIN (12) or CAP_SYS_ADMIN (21), or has them only in a user namespace.
+     * Source: capabilities(7), user_namespaces(7)
+     */
+    isUnprivileged(): boolean {
+        const needed = (1n << 12n) | (1n << 21n);
+        const [, effective] = /^CapEff:\s+(\w+)/m.exec(this.read("proc/self/status")) ?? [];
+        const isMapped = /^ *0 +[1-9]/m.test(this.read("proc/self/uid_map"));
+        return isMapped || (effective !== undefined && (BigInt(`0x${effective}`) & needed) !== needed);
+    }
+
     hasControlGroups(): boolean {
         return this.has("sys/fs/cgroup/cgroup.controllers") || this.has("sys/fs/cgroup/systemd/cgroup.procs");
     }

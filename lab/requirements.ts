@@ -1,4 +1,5 @@
 import { ensureTools } from "../toolchain/buildTools";
+import { withSudo } from "../toolchain/sudo";
 import type { HostSystem } from "./labFolder";
 import { Machine } from "./machine";
 
@@ -23,7 +24,7 @@ export function refuseMachine(problems: string[]): void {
     if (problems.length > 0) {
         throw new Error(
             `This machine cannot run the lab:\n${problems.map((problem) => `  - ${problem}\n`).join("")}` +
-                "Cannot change this? List your own hosts in a stack file instead; README.md shows how.",
+                "Without a lab, 'npm run preview' shows the plan of its cluster. README.md shows how to use your own hosts.",
         );
     }
 }
@@ -35,8 +36,14 @@ export function labProblems(machine: Machine, folder: string): string[] {
     }
     const problems: string[] = [];
     if (!machine.isRoot) {
+        const script = process.env.npm_lifecycle_event ?? "start";
+        const command = script === "start" ? "npm start" : `npm run ${script} -- ${process.argv.slice(2).join(" ")}`;
         problems.push(
-            "A lab needs root: its hosts have their own namespaces, mounts and network. Run this as root (sudo).",
+            `A lab needs root: its hosts have their own namespaces, mounts and network. Run: ${withSudo(command)}`,
+        );
+    } else if (machine.isUnprivileged()) {
+        problems.push(
+            "A lab needs mounts, devices and networks, which root may not create here, as in an unprivileged container. Use a virtual machine.",
         );
     }
     const missing = ["cgroup", "overlay"].filter((type) => !machine.hasFileSystem(type));

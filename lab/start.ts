@@ -9,6 +9,7 @@ import { pieceNamed, piecePlaces } from "../toolchain/piecePlaces";
 import { pieces } from "../toolchain/pieces";
 import { devStackFile, projectFolder, stateFolder } from "../toolchain/projectState";
 import { runMain } from "../toolchain/runMain";
+import { asStarted } from "../toolchain/sudo";
 import { keepPluginRunner } from "./devRunner";
 import { Lab } from "./lab";
 import { defaultHosts } from "./labHosts";
@@ -86,7 +87,7 @@ async function npmRun(command: "pulumi" | "kubectl" | "cli", args: string[]): Pr
     if (status !== 0) {
         throw new Error(
             `${command === "cli" ? "npm run" : command} ${args[0]} failed; see its messages above. ` +
-                "Fix the cause, then run npm start again: it continues from here.",
+                `Fix the cause, then run ${asStarted("npm start")} again: it continues from here.`,
         );
     }
 }
@@ -94,11 +95,21 @@ async function npmRun(command: "pulumi" | "kubectl" | "cli", args: string[]): Pr
 const whatNext = `
 Your highly available cluster is up: three masters behind a load balancer, and a worker. Try next:
 
-  npm run kubectl -- get pods --all-namespaces
-  npm run pulumi -- config set masterCount 5    and then   npm run pulumi -- up        five masters
-  npm run lab -- crash m1                       and then   npm run kubectl -- get nodes   the API stays available
-  npm run lab -- start m1                                                              m1 comes back
-  npm run pulumi -- destroy                     and then   npm run lab -- down         remove the cluster
+  # See what runs
+  ${asStarted("npm run kubectl -- get pods --all-namespaces")}
+
+  # Grow to five masters
+  ${asStarted("npm run pulumi -- config set masterCount 5")}
+  ${asStarted("npm run pulumi -- up")}
+
+  # The API stays available while m1 is off
+  ${asStarted("npm run lab -- crash m1")}
+  ${asStarted("npm run kubectl -- get nodes")}
+  ${asStarted("npm run lab -- start m1")}
+
+  # Remove the cluster
+  ${asStarted("npm run pulumi -- destroy")}
+  ${asStarted("npm run lab -- down")}
 
 Downloaded and built programs stay in ${cacheRoot()}.
 `;

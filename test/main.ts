@@ -7,6 +7,7 @@ import { provideFor, select, suites, titlesOf } from "./suites";
 const description = `Runs the tests. With names, it runs only those.
 
 npm test [-- NAME…]                  needs no root, and builds nothing: ${titlesOf(suites.quick)}
+npm run lint                         only the linter and the types
 npm run test:hosts                   only the tests of whole steps
 npm run test:integration [-- NAME…]  with real programs and lab hosts: ${titlesOf(suites.integration)}
 npm test -- all                      both npm test and test:integration
@@ -31,7 +32,7 @@ async function main(): Promise<number> {
     }
     // CI systems often keep only the end of a long log.
     process.stdout.write(reports.join(""));
-    if (suite === "quick") {
+    if (suite === "quick" && names.length === 0) {
         console.log("\nThe tests that need the Pulumi engine, kubeadm, sshd or root: npm run test:integration");
     }
     console.log(`\n${said(total)}`);

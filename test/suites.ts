@@ -32,11 +32,13 @@ const withLab = {
     needsRoot: true,
 };
 
-const quick: Part[] = [
+/** These need only the npm packages. */
+const staticChecks: Part[] = [
     check("lint", bin("biome"), ["ci", "--error-on-warnings", "."]),
     check("types", bin("tsc"), ["--noEmit"]),
-    mocha("mocha", []),
 ];
+
+const quick: Part[] = [...staticChecks, mocha("mocha", [])];
 
 const integration: Part[] = [
     { ...onShellScripts("shellcheck", () => "shellcheck", ["--shell=bash"]), tools: ["git", "shellcheck"] },
@@ -46,7 +48,7 @@ const integration: Part[] = [
     },
     {
         ...mocha("programs", inParallel("test/programs/*.test.ts")),
-        tools: ["age", "shellcheck", "chromium"],
+        tools: ["age", "shellcheck", ...aptTools],
         pieces: [...pulumiPieces, "bundle"],
     },
     mocha("steps", stepTests, { env: { STEP_POINTS: "all" } }),
@@ -119,6 +121,9 @@ const basicPrograms = ["bash", "curl", "flock", "git", "openssl", "ssh", "ssh-ad
 
 /** Installs and builds what these stages need, and nothing else. */
 export async function provideFor(parts: Part[]): Promise<void> {
+    if (parts.every((part) => staticChecks.includes(part))) {
+        return;
+    }
     const forRoot = parts.filter(({ needsRoot }) => needsRoot);
     if (forRoot.length > 0 && process.getuid?.() !== 0) {
         throw new Error(`These tests start sshd or lab hosts, so run them as root (sudo): ${titlesOf(forRoot)}`);
@@ -126,7 +131,9 @@ export async function provideFor(parts: Part[]): Promise<void> {
     ensureTools(parts.flatMap(({ tools = [] }) => tools));
     const missing = basicPrograms.filter((program) => !commandOnPath(program));
     if (missing.length > 0) {
-        throw new Error(`The tests need these programs: ${missing.join(", ")}. Install them, then run this again.`);
+        throw new Error(
+            `The tests need Linux, with these programs: ${missing.join(", ")}. Install them, then run this again.`,
+        );
     }
     await ensure(...new Set(parts.flatMap(({ pieces = [] }) => pieces)));
 }

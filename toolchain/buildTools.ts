@@ -1,4 +1,4 @@
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { commandOnPath } from "./commandOnPath";
 import { installDebianPackages } from "./debianPackages";
 
@@ -8,6 +8,8 @@ interface Tool {
     package: string;
     /** A command on PATH, or an absolute path (for headers), that exists if the tool is installed. */
     shownBy: string;
+    /** A text that the file has if it is new enough, and what to do if the distribution has only an older one. */
+    recent?: { text: string; advice: string };
 }
 
 /**
@@ -24,6 +26,10 @@ const tools = {
     "debian-archive-keyring": {
         package: "debian-archive-keyring",
         shownBy: "/usr/share/keyrings/debian-archive-keyring.gpg",
+        recent: {
+            text: "(12/bookworm)",
+            advice: "This system's debian-archive-keyring lacks the keys of Debian 12, as on Ubuntu 22.04. Install Debian 12's package of that name with 'dpkg -i', or use Ubuntu 24.04 or newer.",
+        },
     },
     "dpkg-deb": { package: "dpkg", shownBy: "dpkg-deb" },
     filefrag: { package: "e2fsprogs", shownBy: "filefrag" },
@@ -75,13 +81,17 @@ export function ensureTools(wanted: BuildTool[], say: (words: string) => void = 
     installDebianPackages(packages, say);
     const still = missingTools(wanted);
     if (still.length > 0) {
+        const advice = still.flatMap((tool) => (tools[tool] as Tool).recent?.advice ?? []);
         throw new Error(
             `apt-get installed ${packages.join(" ")}, but ${still.join(", ")} is still missing. ` +
-                "See its output above for the reason.",
+                (advice.join(" ") || "See its output above for the reason."),
         );
     }
 }
 
-function isThere(tool: Tool): boolean {
-    return tool.shownBy.startsWith("/") ? existsSync(tool.shownBy) : commandOnPath(tool.shownBy) !== undefined;
+function isThere({ shownBy, recent }: Tool): boolean {
+    if (!shownBy.startsWith("/")) {
+        return commandOnPath(shownBy) !== undefined;
+    }
+    return existsSync(shownBy) && (!recent || readFileSync(shownBy).includes(recent.text));
 }

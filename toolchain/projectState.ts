@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { accessSync, constants, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
 /** Folder of the clone, or of the installed npm package. */
@@ -13,6 +13,17 @@ export const devStackFile = join(projectFolder, "Pulumi.dev.yaml");
  */
 export function stateFolder(): string {
     return join(projectFolder, ".state");
+}
+
+/** Whether the backend belongs to another user, as it does after `npm start` with sudo. */
+export function isStateOfAnotherUser(): boolean {
+    const backend = join(stateFolder(), "pulumi");
+    try {
+        accessSync(existsSync(backend) ? backend : stateFolder(), constants.R_OK | constants.W_OK);
+        return false;
+    } catch (error) {
+        return (error as NodeJS.ErrnoException).code === "EACCES";
+    }
 }
 
 /** Creates the folder of the file backend and the passphrase for the dev stack's secrets, if they are missing. */

@@ -3,6 +3,7 @@ import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ensureTools } from "../../toolchain/buildTools";
+import { commandOnPath } from "../../toolchain/commandOnPath";
 import { withTemporaryFolder } from "../../toolchain/temporaryFolder";
 import { goldenFolder } from "../support/golden";
 
@@ -27,13 +28,24 @@ for (const text of document.querySelectorAll("svg text")) {
 }
 document.title = JSON.stringify({ isDark: light(page.backgroundColor) < 0.2, faults });`;
 
+/** Not a snap, as Ubuntu's chromium is: that cannot read the temporary folder. */
+const browser = () =>
+    ["chromium-headless-shell", "google-chrome", "chromium"]
+        .map((name) => commandOnPath(name))
+        .find((path) => path && !path.startsWith("/snap/"));
+
 describe("page with the status, in a browser", function () {
     this.timeout(60_000);
 
     // Only this test needs a browser, and not every distribution has the package.
     before(function () {
         this.timeout(600_000);
-        ensureTools(["chromium"]);
+        try {
+            ensureTools(browser() ? [] : ["chromium"]);
+        } catch (error) {
+            console.log(`Skipped, because there is no Chrome on the PATH. ${error.message}`);
+            this.skip();
+        }
     });
 
     for (const [scheme, number] of [
@@ -46,8 +58,10 @@ describe("page with the status, in a browser", function () {
                 const page = readFileSync(join(goldenFolder, "status/small.html"), "utf8");
                 writeFileSync(file, `${page}<script>${measure}</script>`);
                 const { stdout, stderr } = spawnSync(
-                    "chromium-headless-shell",
+                    browser(),
                     [
+                        "--headless",
+                        "--disable-background-networking",
                         "--no-sandbox",
                         "--disable-gpu",
                         `--user-data-dir=${folder}`,

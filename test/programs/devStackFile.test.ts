@@ -1,6 +1,6 @@
 import { strict as assert } from "node:assert";
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { chmodSync, cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { devStackFile, projectFolder } from "../../toolchain/projectState";
@@ -20,14 +20,31 @@ describe("the lab's stack file after 'npm run pulumi'", function () {
     });
     after(() => rmSync(checkout, { recursive: true }));
 
-    const pulumi = (args: string[], input = "") =>
-        execFileSync(process.execPath, ["--require", "tsx/cjs", "toolchain/pulumi.ts", ...args], {
+    const pulumi = (args: string[], input = "") => node(["toolchain/pulumi.ts", ...args], input);
+    const node = (args: string[], input = "") =>
+        execFileSync(process.execPath, ["--require", "tsx/cjs", ...args], {
             cwd: checkout,
             env: { ...process.env, PULUMI_BACKEND_URL: undefined, PULUMI_STACK: undefined },
             input,
             encoding: "utf8",
         }).trim();
     const stackFile = () => readFileSync(join(checkout, "Pulumi.dev.yaml"), "utf8");
+
+    it("is unchanged by 'npm run preview', which needs no stack", () => {
+        assert.deepEqual(JSON.parse(node(["toolchain/preview.ts", "--json"])).changeSummary, { create: 1 });
+        assert.equal(stackFile(), readFileSync(devStackFile, "utf8"));
+    });
+
+    it("is not used by a user who cannot read the state, and who is told to use sudo", () => {
+        const backend = join(checkout, ".state", "pulumi");
+        const script = `const { preparePulumi } = require("./toolchain/preparePulumi");
+            if (process.getuid() === 0) process.setuid("nobody");
+            preparePulumi().catch(({ message }) => console.log(message))`;
+        chmodSync(backend, 0);
+        const said = node(["--eval", script]);
+        chmodSync(backend, 0o700);
+        assert.match(said, /belongs to another user.*\n.*sudo env "PATH=\$PATH" npm run/);
+    });
 
     it("is unchanged, and the secrets in the state can be read", () => {
         pulumi(["up", "--yes", "--skip-preview"]);

@@ -115,4 +115,15 @@ describe("check of the machine before 'npm start'", () => {
 
     it("finds the disk of a folder that does not exist yet", () =>
         assert.equal(new Machine().diskOf(join(__dirname, "not", "yet")).id, new Machine().diskOf(__dirname).id));
+
+    it("refuses root in an unprivileged container", () => {
+        const full = { "proc/self/status": "CapEff:\t000001ffffffffff\n", "proc/self/uid_map": "  0  0 4294967295\n" };
+        assert.deepEqual(check({ files: full }), nothing);
+        for (const less of [
+            { "proc/self/status": "CapEff:\t00000000a80425fb\n" },
+            { "proc/self/uid_map": "  0  1000  1\n" },
+        ]) {
+            assert.match(check({ files: { ...full, ...less } }).problems.join(), /unprivileged container/);
+        }
+    });
 });

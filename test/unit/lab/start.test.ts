@@ -12,7 +12,7 @@ describe("npm start", () => {
         const script = 'process.getuid = () => 1000; require("./lab/start.ts")';
         const run = spawnSync(process.execPath, ["--require", "tsx/cjs", "--eval", script, "--", ...args], {
             cwd: projectFolder,
-            env: { ...process.env, KUBEADM_HA_CACHE: cache },
+            env: { ...process.env, KUBEADM_HA_CACHE: cache, npm_lifecycle_event: "start" },
             encoding: "utf8",
             timeout: 50_000,
         });
@@ -32,5 +32,6 @@ describe("npm start", () => {
         const { status, stderr } = start();
         assert.equal(status, 1);
         assert.match(stderr, /This machine cannot run the lab:\n {2}- A lab needs root/);
+        assert.match(stderr, /Run: sudo env "PATH=\$PATH" npm start\n[\s\S]*'npm run preview'/);
     });
 });

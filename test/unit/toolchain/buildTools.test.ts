@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import fs from "node:fs";
 import { ensureTools, missingTools } from "../../../toolchain/buildTools";
 import { temporaryCache } from "./temporaryCache";
 
@@ -32,5 +33,20 @@ describe("build tools", () => {
     it("are not installed if none is missing", () => {
         process.env.PATH = PATH;
         ensureTools(["tar"], () => assert.fail("nothing to say"));
+    });
+
+    it("do not include a keyring without the keys of Debian 12", () => {
+        const { existsSync, readFileSync } = fs;
+        const missingWith = (release) => {
+            const content = Buffer.from(`Debian Archive Automatic Signing Key (${release})`);
+            Object.assign(fs, { existsSync: () => true, readFileSync: () => content });
+            try {
+                return missingTools(["debian-archive-keyring"]);
+            } finally {
+                Object.assign(fs, { existsSync, readFileSync });
+            }
+        };
+        assert.deepEqual(missingWith("11/bullseye"), ["debian-archive-keyring"]);
+        assert.deepEqual(missingWith("12/bookworm"), []);
     });
 });
