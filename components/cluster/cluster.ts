@@ -42,6 +42,7 @@ import { followRename } from "../pulumi/followRename";
 import { hideFields } from "../pulumi/hideFields";
 import { secretIfAny } from "../pulumi/keepSecret";
 import { allowLateHandlers } from "../pulumi/lateRejections";
+import { isMocked, withMockOutputs } from "../pulumi/mocks";
 import { resolved } from "../pulumi/resolved";
 import { correctSdkFrames } from "../pulumi/sdkFrames";
 import { commandRunner } from "../ssh/commandRunner";
@@ -137,6 +138,9 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         const transformations = [...(opts?.transformations ?? []), followRename, collectInto(resources)];
         if (recovery) {
             transformations.push(recovery.takeOverAddons);
+        }
+        if (isMocked()) {
+            transformations.push(withMockOutputs);
         }
         super(clusterType, name, {}, { ...opts, transformations });
         const child = { parent: this };

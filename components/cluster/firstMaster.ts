@@ -14,6 +14,7 @@ import type { JoiningMaster } from "../nodes/joiningMaster";
 import { encryptionFiles } from "../pki/encryptionKeys";
 import type { Pki } from "../pki/pki";
 import { foundingType } from "../pulumi/clusterTypes";
+import { requireCluster } from "../pulumi/innerComponent";
 import { irreplaceable } from "../pulumi/irreplaceable";
 import type { HostStep } from "../ssh/hostStep";
 
@@ -44,6 +45,7 @@ export class FirstMaster extends pulumi.ComponentResource {
         private readonly plan: ClusterPlan,
         opts: pulumi.ComponentResourceOptions,
     ) {
+        requireCluster("FirstMaster", plan);
         super(foundingType, `${cluster}-first-master`, {}, opts);
         const child = { parent: this };
         // Makes the preview of a destroy fail. Without a preview, the deletion guard stops it.

@@ -50,6 +50,9 @@ class Reader {
     private readonly sources = new Map<string, pulumi.Resource[]>();
 
     async read(value: unknown, path: string): Promise<unknown> {
+        if (value instanceof Promise) {
+            return this.read(await value, path);
+        }
         if (isInValues(path) && pulumi.Output.isInstance(value)) {
             return value;
         }

@@ -3,8 +3,10 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { sshEndpoints } from "../../config/ssh/sshEndpoint";
 import { ConfigError } from "../../config/validation/configError";
+import { isMocked } from "../pulumi/mocks";
 import { hostStepType } from "../pulumi/pluginTypes";
-import { hasPlugin, requirePlugin } from "../pulumi/requirePlugin";
+import { pluginOfProject, requirePlugin } from "../pulumi/requirePlugin";
+import { stateHasType } from "../pulumi/stateHasType";
 import type { StepInState } from "./stepsInState";
 
 export type RunnerName = NonNullable<ClusterPlan["runner"]>;
@@ -14,7 +16,7 @@ const manyHosts = 30;
 
 /** @throws ConfigError or RunError if the configuration needs our plugin, and cannot have it */
 export function chooseRunner({ runner, drift }: ClusterPlan): RunnerName {
-    const chosen = runner ?? (drift || hasPlugin() ? "plugin" : "command");
+    const chosen = runner ?? (drift || defaultsToPlugin() ? "plugin" : "command");
     if (chosen === "plugin") {
         requirePlugin();
     } else if (drift) {
@@ -22,6 +24,11 @@ export function chooseRunner({ runner, drift }: ClusterPlan): RunnerName {
         throw new ConfigError([{ path: "cluster.drift", words }]);
     }
     return chosen;
+}
+
+/** If the project cannot be seen, a stack keeps the plugin that its state has. */
+function defaultsToPlugin(): boolean {
+    return pluginOfProject() ?? (isMocked() || stateHasType(hostStepType) !== false);
 }
 
 /** What does not work well with the official plugin `command`. Source: its provider/pkg/provider/remote/connection.go */

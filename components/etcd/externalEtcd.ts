@@ -11,6 +11,7 @@ import { LostHost } from "../nodes/lostHost";
 import { oneAtATime, type Rollout } from "../nodes/rollout";
 import type { Ends } from "../pki/certificateWarnings";
 import { externalEtcdType } from "../pulumi/clusterTypes";
+import { requireCluster } from "../pulumi/innerComponent";
 import type { Host } from "../ssh/host";
 import type { HostStep } from "../ssh/hostStep";
 import { EtcdMember } from "./etcdMember";
@@ -33,6 +34,7 @@ export class ExternalEtcd extends pulumi.ComponentResource {
         private readonly args: ExternalEtcdArgs,
         opts: pulumi.ComponentResourceOptions,
     ) {
+        requireCluster("ExternalEtcd", args?.plan);
         super(externalEtcdType, name, {}, opts);
         const { cluster, plan, masters } = args;
         const child = { parent: this };

@@ -11,6 +11,7 @@ import type { ClusterContext } from "../nodes/clusterContext";
 import type { JoiningMaster } from "../nodes/joiningMaster";
 import type { Pki } from "../pki/pki";
 import { loadBalancerType } from "../pulumi/clusterTypes";
+import { requireCluster } from "../pulumi/innerComponent";
 import { Host } from "../ssh/host";
 import type { HostStep } from "../ssh/hostStep";
 
@@ -43,6 +44,7 @@ export class LoadBalancer extends pulumi.ComponentResource {
         private readonly args: LoadBalancerArgs,
         opts: pulumi.ComponentResourceOptions,
     ) {
+        requireCluster("LoadBalancer", args?.plan);
         super(loadBalancerType, `${args.cluster}-${args.host.name}`, {}, opts);
         const { cluster, clusterId, plan, host, access, runner, pki, repairs } = args;
         this.config = host;

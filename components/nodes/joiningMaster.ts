@@ -12,6 +12,7 @@ import { packagesDigest } from "../hostFiles/packagesDigest";
 import { encryptionFiles } from "../pki/encryptionKeys";
 import type { EtcdClient } from "../pki/etcdClient";
 import { caFiles } from "../pki/stepIdentities";
+import { requireCluster } from "../pulumi/innerComponent";
 import { masterType } from "../pulumi/nodeTypes";
 import type { HostStep } from "../ssh/hostStep";
 import { lastLine } from "../ssh/lastLine";
@@ -32,6 +33,7 @@ export class JoiningMaster extends ClusterNode {
         initRecord: pulumi.Output<DeliveredFile>,
         opts: pulumi.ComponentResourceOptions,
     ) {
+        requireCluster("JoiningMaster", args?.plan);
         super(masterType, args, (parent) => masterKind(args, parent, initRecord), opts);
         this.given = this.kind.given;
         this.backEnd = backEndOf(args.host);

@@ -1,5 +1,6 @@
 import type { ComponentResourceOptions, Resource } from "@pulumi/pulumi";
 import { kubeletSettings, workerJoinConfiguration } from "../hostFiles/kubeadmConfiguration";
+import { requireCluster } from "../pulumi/innerComponent";
 import { workerType } from "../pulumi/nodeTypes";
 import { workerScripts } from "../ssh/hostScripts";
 import { ClusterNode, type ClusterNodeArgs, type NodeKind } from "./node";
@@ -7,6 +8,7 @@ import { ClusterNode, type ClusterNodeArgs, type NodeKind } from "./node";
 /** A worker node. There may be thousands, so it has only its steps and their holds. Its host gets only its own key. */
 export class Worker extends ClusterNode {
     constructor(args: ClusterNodeArgs, opts: ComponentResourceOptions) {
+        requireCluster("Worker", args?.plan);
         super(workerType, args, (parent) => workerKind(args, parent), opts);
     }
 }

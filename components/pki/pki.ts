@@ -7,6 +7,7 @@ import { signingCaFile } from "../hostFiles/kubeadmConfiguration";
 import { renderOidcKubeconfig } from "../hostFiles/oidcKubeconfig";
 import { pkiType } from "../pulumi/clusterTypes";
 import { secretIfAny } from "../pulumi/keepSecret";
+import { parsedOr, placeholder } from "../pulumi/mocks";
 import { endOf } from "./certificateEnd";
 import type { Ends } from "./certificateWarnings";
 import { ClientCertificate } from "./clientCertificate";
@@ -140,7 +141,11 @@ export class Pki extends pulumi.ComponentResource {
             return pulumi.output([]);
         }
         return this.tokenKey.apply((key) => [
-            { path: "/run/kubeadm-ha/token-key", mode: "0644", content: `${keyId(key)}\n` },
+            {
+                path: "/run/kubeadm-ha/token-key",
+                mode: "0644",
+                content: `${parsedOr(placeholder, () => keyId(key))}\n`,
+            },
         ]);
     }
 

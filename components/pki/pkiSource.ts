@@ -8,6 +8,7 @@ import type { ExternalCaConfig } from "../../config/schema/cluster";
 import { validityHours } from "../../config/validation/certificateValidity";
 import { undeliver } from "../hostFiles/delivery";
 import { irreplaceable } from "../pulumi/irreplaceable";
+import { isMocked, placeholder } from "../pulumi/mocks";
 import type { Host } from "../ssh/host";
 import { CertificateAuthority } from "./certificateAuthority";
 import { CertificateSigner } from "./certificateSigner";
@@ -172,7 +173,8 @@ export function adoptedPki(name: string, { host, after }: PkiImport, opts: pulum
     );
     const sealed = pulumi.all([kept.stdout, kept.stdin]).apply(([stdout, stdin]) => stdout || (stdin ?? ""));
     const files = seal.open(sealed).apply(undeliver);
-    const secret = (file: string) => files.apply((contents) => contents[file]);
+    const secret = (file: string) =>
+        files.apply((contents) => contents[file] ?? (isMocked() ? placeholder : undefined));
     const known = (file: string) => pulumi.unsecret(secret(file));
     const ca = (file: string): CaPair => {
         const certificate = known(`${file}.crt`);

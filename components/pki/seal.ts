@@ -1,8 +1,9 @@
 import { createDecipheriv, pbkdf2Sync } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
-import type { DeliveredFile } from "../hostFiles/delivery";
+import { type DeliveredFile, deliver } from "../hostFiles/delivery";
 import { irreplaceable } from "../pulumi/irreplaceable";
+import { parsedOr } from "../pulumi/mocks";
 import { lastLine } from "../ssh/lastLine";
 
 /** The password as a file for the host, in memory. It exists while the step runs. */
@@ -31,7 +32,11 @@ export class Seal {
 
     /** Decrypts what the host has encrypted. The result is a secret. */
     open(sealed: pulumi.Output<string>): pulumi.Output<string> {
-        return pulumi.secret(pulumi.all([sealed, this.password]).apply(([text, password]) => unseal(text, password)));
+        return pulumi.secret(
+            pulumi
+                .all([sealed, this.password])
+                .apply(([text, password]) => parsedOr(deliver([]), () => unseal(text, password))),
+        );
     }
 }
 

@@ -5,6 +5,7 @@ import { nodeAddresses } from "../../config/schema/nodeAddress";
 import { exactValidityHours, validityHours } from "../../config/validation/certificateValidity";
 import type { DeliveredFile } from "../hostFiles/delivery";
 import { renderKubeconfig } from "../hostFiles/kubeconfig";
+import { parsedOr, placeholder } from "../pulumi/mocks";
 import { ClientCertificate } from "./clientCertificate";
 import { type Identity, IdentityIssuer, type IssuedIdentity } from "./clientCertificateIssuer";
 import type { CaPair } from "./pkiSource";
@@ -16,6 +17,8 @@ const hour = 3_600_000;
 
 /** A function, because pulumi.all would copy an IdentityIssuer without its methods. */
 type Issue = (identity: IssuedIdentity) => Identity;
+
+const issueMocked: Issue = () => ({ certificate: placeholder, privateKey: placeholder });
 
 export interface StepIdentitiesArgs {
     plan: ClusterPlan;
@@ -41,10 +44,12 @@ export class StepIdentities {
         const { certificate, privateKey } = args.ca;
         this.issuer =
             privateKey &&
-            pulumi.all([certificate, privateKey]).apply(([pem, key]): Issue => {
-                const issuer = new IdentityIssuer({ certificate: pem, privateKey: key });
-                return (identity) => issuer.issue(identity);
-            });
+            pulumi.all([certificate, privateKey]).apply(([pem, key]) =>
+                parsedOr(issueMocked, (): Issue => {
+                    const issuer = new IdentityIssuer({ certificate: pem, privateKey: key });
+                    return (identity) => issuer.issue(identity);
+                }),
+            );
     }
 
     /** Kubeconfig for a step on a master. */

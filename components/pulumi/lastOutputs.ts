@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
-import { MockMonitor } from "@pulumi/pulumi/runtime/mocks";
 import { getMonitor } from "@pulumi/pulumi/runtime/settings";
 import { keepSecretsOutOfDebugLog } from "./debugLog";
+import { isMocked } from "./mocks";
 
 /**
  * The stack's outputs after the last `pulumi up`; none before the first one. Asks the engine directly, because a
@@ -20,7 +20,7 @@ const read = new WeakMap<object, Promise<Record<string, unknown>>>();
 /** The outputs of each resource in the state. Source: Pulumi's pkg/resource/deploy/builtins.go */
 export async function lastResourceOutputs(): Promise<ResourceOutputs> {
     const monitor = getMonitor() ?? {};
-    if (monitor instanceof MockMonitor) {
+    if (isMocked()) {
         return {}; // unit tests have no state, and their mocks do not expect this call
     }
     const outputs = read.get(monitor) ?? readOwnStack("readStackResourceOutputs", "stackName");
@@ -30,7 +30,10 @@ export async function lastResourceOutputs(): Promise<ResourceOutputs> {
 
 async function readOwnStack(call: string, argument: string): Promise<Record<string, unknown>> {
     keepSecretsOutOfDebugLog();
-    const name = `${pulumi.getOrganization()}/${pulumi.getProject()}/${pulumi.getStack()}`;
-    const { outputs } = await pulumi.runtime.invoke(`pulumi:pulumi:${call}`, { [argument]: name });
+    const { outputs } = await pulumi.runtime.invoke(`pulumi:pulumi:${call}`, { [argument]: fullStackName() });
     return outputs ?? {};
+}
+
+export function fullStackName(): string {
+    return `${pulumi.getOrganization()}/${pulumi.getProject()}/${pulumi.getStack()}`;
 }

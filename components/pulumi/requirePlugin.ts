@@ -35,10 +35,15 @@ plugins:
 
 /** Whether the project has the plugin. If that cannot be told, it counts as having it. */
 export function hasPlugin(): boolean {
+    return pluginOfProject() ?? true;
+}
+
+/** Whether the project has the plugin. Undefined for an inline program of the Automation API, which cannot see its project. */
+export function pluginOfProject(): boolean | undefined {
     const project = projectAbove(process.cwd());
     const isNamed = project?.plugins?.providers?.some(({ name }) => name === plugin) || project?.packages?.[plugin];
-    // A program of the Automation API can run in a folder of another project.
-    return project?.name !== pulumi.getProject() || Boolean(isNamed) || isInstalled();
+    // Such a program can run in a folder of another project.
+    return isInstalled() || (project?.name === pulumi.getProject() ? Boolean(isNamed) : undefined);
 }
 
 function projectAbove(folder: string): Project | undefined {

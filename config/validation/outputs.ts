@@ -4,7 +4,7 @@ import type { Mistake } from "./configError";
 import { sayPath } from "./settingPath";
 
 export const aboutOutput =
-    "is a Pulumi Output, but must be a plain value, because the cluster is planned before any resource is created";
+    "is a Pulumi Output, but must be a plain value, because the cluster is planned before any resource is created. For addresses and host keys from other resources, use 'await KubeadmCluster.create(name, args)'";
 
 /** Finds Outputs where the schema accepts any value. A host would get the SDK's help text in their place. */
 export function outputMistakes({ containerd, kubeadm }: CompleteClusterConfig): Mistake[] {

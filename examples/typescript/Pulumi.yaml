@@ -4,3 +4,5 @@ runtime:
   name: nodejs
   options:
     typescript: true
+template:
+  description: A highly available cluster, in TypeScript. Needs the archive of kubeadm-ha in this folder (docs/components.md)

@@ -1,8 +1,10 @@
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
-import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { version } from "../../package.json";
 import { projectFolder } from "../../toolchain/projectState";
+import { runIn } from "../support/engine/freshClone";
 import { installNpmPackage } from "../support/engine/npmPackage";
 import { StandInCluster } from "../support/engine/standInCluster";
 import { UserCas } from "../support/pki/userCas";
@@ -68,5 +70,21 @@ describe("npm package", function () {
                 "wrong.ts(5,5): error TS2322: Type 'number' is not assignable to type 'string'.",
             ]);
         }
+    });
+
+    // The test has the project's copy of the Pulumi SDK, and the package has its own.
+    it("passes the mocha test of the template for TypeScript", () => {
+        const example = join(cluster.stack.folder, "examples", "typescript");
+        const { scripts, dependencies } = JSON.parse(readFileSync(join(example, "package.json"), "utf8"));
+        assert.equal(dependencies["kubeadm-ha"], `file:kubeadm-ha-${version}.tgz`);
+        mkdirSync(join(example, "node_modules"));
+        for (const [from, name] of [
+            [folder, "kubeadm-ha"],
+            [projectFolder, "@pulumi"],
+            [projectFolder, "tsx"],
+        ]) {
+            symlinkSync(join(from, "node_modules", name), join(example, "node_modules", name));
+        }
+        assert.match(runIn(example, "sh", "-c", scripts.test), /2 passing/);
     });
 });

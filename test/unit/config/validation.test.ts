@@ -58,7 +58,7 @@ describe("configuration errors", () => {
             loadBalancer: output({ host: "x" }) as never,
         });
         const words =
-            "is a Pulumi Output, but must be a plain value, because the cluster is planned before any resource is created";
+            "is a Pulumi Output, but must be a plain value, because the cluster is planned before any resource is created. For addresses and host keys from other resources, use 'await KubeadmCluster.create(name, args)'";
         assert.deepEqual(errorOf({ title: "outputs", cluster }).mistakes, [
             { path: "cluster.endpoint", words },
             { path: "cluster.loadBalancer", words },

@@ -1,0 +1,31 @@
+import { spawnSync } from "node:child_process";
+import { join } from "node:path";
+import { getMonitor } from "@pulumi/pulumi/runtime/settings";
+import { fullStackName } from "./lastOutputs";
+
+/** The SDK declares only the methods of its service. */
+interface GrpcClient {
+    getChannel(): { getTarget(): string };
+}
+
+const question = `
+const [stackName, type] = process.argv.slice(1);
+require("@pulumi/pulumi").runtime.invoke("pulumi:pulumi:readStackResourceOutputs", { stackName }).then(({ outputs }) =>
+    process.stdout.write(String(Object.keys(outputs ?? {}).some((urn) => urn.includes(type + "::"))), () => process.exit()));`;
+
+/**
+ * Whether the stack's state has a resource of this type; undefined if the engine does not say. A constructor cannot wait for
+ * the engine, so another process asks it.
+ */
+export function stateHasType(type: string): boolean | undefined {
+    const monitor = (getMonitor() as GrpcClient | undefined)?.getChannel().getTarget();
+    const { stdout } = spawnSync(process.execPath, ["--eval", question, fullStackName(), type], {
+        // Where Node.js finds the SDK. In the npm package, this file's own folder does not exist.
+        cwd: join(__dirname, "..", ".."),
+        // Without the engine's address, the SDK sends no debug messages, which would have the state's secrets.
+        env: { PULUMI_NODEJS_MONITOR: monitor },
+        encoding: "utf8",
+        timeout: 120_000,
+    });
+    return { true: true, false: false }[stdout];
+}
