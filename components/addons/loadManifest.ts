@@ -1,15 +1,17 @@
 import type { ClusterPlan } from "../../config/clusterPlan";
-import type { FileText } from "../../config/files/decode";
+import { type FileText, losesText } from "../../config/files/decode";
 import { download } from "../../config/files/download";
 import { FileError, orFileError } from "../../config/files/fileError";
 import { type KubernetesObject, readManifest } from "../../config/files/readManifest";
 import { readText } from "../../config/files/readText";
-import { ConfigError } from "../../config/validation/configError";
+import { ConfigError, type Mistake } from "../../config/validation/configError";
 import { maskedAbout } from "../../config/validation/secrets";
 
 export interface LoadedManifest {
     objects: KubernetesObject[];
     warning?: string;
+    /** Why a new cluster does not accept it. */
+    mistake?: Mistake;
 }
 
 /**
@@ -28,7 +30,11 @@ export function loadManifest(
     const manifest = orFileError(() => {
         const file = place.startsWith("https://") ? download(place) : readText(place);
         const warning = file.garbled && `${path}: ${maskedAbout(path, file.garbled)}`;
-        return { objects: adapt(readManifest(file), file), warning };
+        return {
+            objects: adapt(readManifest(file), file),
+            warning,
+            ...(file.garbled && losesText(file) && { mistake: { path, words: file.garbled } }),
+        };
     });
     if (manifest instanceof FileError) {
         throw new ConfigError([{ path, words: manifest.message }], cluster);

@@ -159,6 +159,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
             config: args,
             plan,
             networkObjects,
+            manifests: [manifest, ...manifests.values()],
             runnerName,
             init,
             recovery,

@@ -1,6 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import type { ClusterConfig } from "../../config/schema/cluster";
+import { ConfigError } from "../../config/validation/configError";
+import { encodingMistakes } from "../../config/validation/files";
+import type { LoadedManifest } from "../addons/loadManifest";
 import type { KubernetesObject } from "../addons/manifest";
 import { checkNetworkChange } from "../addons/networkChange";
 import { checkPodRanges } from "../addons/podRanges";
@@ -20,6 +23,8 @@ export interface StateCheckArgs {
     plan: ClusterPlan;
     /** Those of the pod network's manifest, if it has one. */
     networkObjects: KubernetesObject[];
+    /** Those of the pod network and of the add-ons. */
+    manifests: (LoadedManifest | undefined)[];
     runnerName: RunnerName;
     init: FirstMaster;
     recovery?: Recovery;
@@ -33,7 +38,7 @@ export interface StateCheckArgs {
  */
 export async function checkState(
     cluster: pulumi.Resource,
-    { name, config, plan, networkObjects, runnerName, init, recovery, resources }: StateCheckArgs,
+    { name, config, plan, networkObjects, manifests, runnerName, init, recovery, resources }: StateCheckArgs,
 ): Promise<{ state: ResourceOutputs; record: ClusterRecord }> {
     const state = await lastResourceOutputs().catch(({ message }: Error): undefined => {
         const words =
@@ -50,10 +55,15 @@ export async function checkState(
     const network = networkInState(state, name, id);
     refuseRunnerMismatch(runnerName, inState);
     refuseFailingJoins(plan, steps);
+    const isNew = !recovery && !hasHadCluster(state, name, id);
+    const garbled = isNew ? [...encodingMistakes(plan), ...manifests.flatMap((one) => one?.mistake ?? [])] : [];
+    if (garbled.length > 0) {
+        throw new ConfigError(garbled, name);
+    }
     const hasNodes = !recovery?.isPending && steps.some((step) => step.name.endsWith("-join"));
     for (const warning of [
         ...checkNetworkChange(plan, networkObjects, network, hasNodes),
-        ...checkPodRanges(plan, networkObjects, !recovery && !hasHadCluster(state, name, id)),
+        ...checkPodRanges(plan, networkObjects, isNew),
         ...migrationWarnings(runnerName, plan, inState),
     ]) {
         pulumi.log.warn(warning, cluster);

@@ -58,3 +58,11 @@ function sayGarbled(bytes: Buffer, source: string): string {
     }
     return `${source}, line ${line}: is not UTF-8, but binary or in an encoding such as Windows-1252; save it as UTF-8`;
 }
+
+/** Whether bytes that are not UTF-8 change the meaning of a file: they are not only in comments. */
+export function losesText({ garbled, text }: FileText): boolean {
+    return (
+        garbled !== undefined &&
+        text.replace(/"[^"\n]*"|'[^'\n]*'|(?<=^|\s)#.*/g, (part) => (part[0] === "#" ? "" : part)).includes("\uFFFD")
+    );
+}

@@ -1,5 +1,5 @@
 import { statSync } from "node:fs";
-import type { FileText } from "../files/decode";
+import { type FileText, losesText } from "../files/decode";
 import { sayUrl } from "../files/download";
 import { FileError, orFileError } from "../files/fileError";
 import { readManifest } from "../files/readManifest";
@@ -45,6 +45,17 @@ export function isFile(path: string): boolean {
 
 /** Warns about files that are not UTF-8. They do no harm if only a comment is affected. */
 export function fileWarnings(config: CompleteClusterConfig): string[] {
+    return garbledFiles(config).map(({ path, words }) => `${path}: ${words}. Hosts get U+FFFD for such bytes`);
+}
+
+/** Finds those of them in which more than a comment is affected. They are mistakes only in a new cluster. */
+export function encodingMistakes(config: WithFiles): Mistake[] {
+    return garbledFiles(config, losesText);
+}
+
+type WithFiles = Pick<CompleteClusterConfig, "kubeadm" | "masters" | "workers">;
+
+function garbledFiles(config: WithFiles, matters = (_: FileText): boolean => true): Mistake[] {
     const sections: [string, Record<string, TextOrFile>][] = [
         ["cluster.kubeadm.files", config.kubeadm.files],
         ["cluster.kubeadm.patches", config.kubeadm.patches],
@@ -53,12 +64,12 @@ export function fileWarnings(config: CompleteClusterConfig): string[] {
             node.kubeadm.patches,
         ]),
     ];
-    const byMessage = new Map<string, string>();
+    const byMessage = new Map<string, Mistake>();
     for (const [root, texts] of sections) {
         for (const [name, given] of Object.entries(texts)) {
-            const { garbled } = readGiven(given);
-            if (garbled && !byMessage.has(garbled)) {
-                byMessage.set(garbled, `${sayPath(root, [name])}: ${garbled}. Hosts get U+FFFD for such bytes`);
+            const file = readGiven(given);
+            if (file.garbled && matters(file) && !byMessage.has(file.garbled)) {
+                byMessage.set(file.garbled, { path: sayPath(root, [name]), words: file.garbled });
             }
         }
     }

@@ -58,7 +58,7 @@ export function kubeadmSections(config: CompleteClusterConfig): { root: string; 
 }
 
 /** Returns all listed masters, then all listed workers. */
-export function placedNodes({ masters, workers }: CompleteClusterConfig): PlacedNode[] {
+export function placedNodes({ masters, workers }: Pick<CompleteClusterConfig, "masters" | "workers">): PlacedNode[] {
     return [
         ...masters.map((node, index) => ({ path: `cluster.masters[${index}]`, role: "master" as const, node })),
         ...workers.map((node, index) => ({ path: `cluster.workers[${index}]`, role: "worker" as const, node })),
