@@ -193,7 +193,7 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
         .addOption(new Option("--html", "prints an HTML page with a picture of the cluster").conflicts("svg"))
         .option("--svg", "prints only the picture");
 
-    onStack(
+    onCluster(
         "verify",
         "Proves from a pod on each node that pods reach each other, a Service, DNS and the API server",
         "Creates pods, a Service and a NetworkPolicy in kube-system, and removes them (docs/operations/verify.md). Exit status: 0 if all works, 1 if a node is not in both the cluster and the configuration, 2 if something fails or could not be tested.",

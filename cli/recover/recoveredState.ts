@@ -52,15 +52,16 @@ export function earlierRecovery(exported: string, stack: string): { id: string; 
     if (facts && id) {
         return { id, formerId: (facts.outputs?.output as RecoveredFacts | undefined)?.formerId };
     }
-    const newStack = `run 'pulumi stack rm --force --preserve-config ${stack}' and 'pulumi stack init ${stack}'`;
+    const newStack = (options = ""): string =>
+        `run 'pulumi stack rm --force --preserve-config ${stack}' and 'pulumi stack init ${stack}${options}'`;
     if (resources.some(({ type }) => type !== stackType && !type.startsWith("pulumi:providers:"))) {
         throw new Error(
-            `The state of the stack ${stack} is not empty. Nothing was changed.\nIf it has only what a refused 'pulumi up' has left, or if it is damaged: keep a copy ('pulumi stack export'), ${newStack}, then run this again. Do not run 'pulumi destroy'.`,
+            `The state of the stack ${stack} is not empty. Nothing was changed.\nIf it has only what a refused 'pulumi up' has left, or if it is damaged: keep a copy ('pulumi stack export'), ${newStack()}, then run this again. Do not run 'pulumi destroy'.`,
         );
     }
     if (!encryption) {
         throw new Error(
-            `The state of the stack ${stack} names no secrets provider, so it cannot encrypt the keys. Nothing was changed.\nWith a current Pulumi CLI, ${newStack}, then run this again.`,
+            `The state of the stack ${stack} names no secrets provider, so it cannot encrypt the keys. Nothing was changed.\nA new stack on Pulumi Cloud has none, nor has one of an old CLI. Set PULUMI_CONFIG_PASSPHRASE, ${newStack(" --secrets-provider passphrase")}, set the stack's secrets again, then run this again. After the next 'pulumi up', 'pulumi stack change-secrets-provider default' returns to Pulumi Cloud's key.`,
         );
     }
     return undefined;

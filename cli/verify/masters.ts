@@ -29,6 +29,11 @@ export class Masters {
             failures.set(outcome.failed, [...(failures.get(outcome.failed) ?? []), host]);
             this.names = [...this.names.filter((name) => name !== host), host];
         }
+        if ([...failures.keys()].every((reason) => reason.includes("is not part of the cluster yet"))) {
+            throw new Error(
+                `No master is part of the cluster yet (${this.names.join(", ")}), so there is nothing to verify. Run 'pulumi up' first.`,
+            );
+        }
         const what = action === "look" ? "list the Nodes" : `${action} the test pods in kube-system`;
         throw new Error(
             [

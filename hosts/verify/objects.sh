@@ -23,6 +23,10 @@ in_namespace() { ask_own_api_server "$1" --namespace kube-system "${@:2}"; }
 
 look() {
   local nodes
+  if [ ! -e /etc/kubernetes/admin.conf ]; then
+    echo "is not part of the cluster yet" >&2
+    exit 1
+  fi
   nodes=$(list_nodes 15)
   echo "$nodes"
   tell_pod_network "$(wc -l <<<"$nodes")" 30

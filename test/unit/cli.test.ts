@@ -53,6 +53,8 @@ describe("kubeadm-ha", () => {
         ["cis extra", 2, /too many arguments/],
         ["statsu", 1, /Did you mean status\?/],
         ["status", 2, /There is no Pulumi CLI on the PATH/],
+        ["verify --cluster north", 2, /There is no Pulumi CLI on the PATH/],
+        ["init --ci jenkins", 2, /Allowed choices are github, gitlab/],
         ["snapshot --cwd no-such-folder", 1, /no-such-folder/],
     ] as const) {
         it(`refuses ${line} with status ${status}`, () => {

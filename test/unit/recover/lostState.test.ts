@@ -202,7 +202,10 @@ describe("recover --state", () => {
         it("must be empty, and able to encrypt", () => {
             assert.equal(earlierRecovery(state("pulumi:pulumi:Stack", "pulumi:providers:tls"), "prod"), undefined);
             assert.throws(() => earlierRecovery(state("kubeadm:index:KubeadmCluster"), "prod"), /is not empty/);
-            assert.throws(() => earlierRecovery('{"deployment":{}}', "prod"), /names no secrets provider/);
+            assert.throws(
+                () => earlierRecovery('{"deployment":{}}', "prod"),
+                /names no secrets provider.*\n.*Pulumi Cloud.*'pulumi stack init prod --secrets-provider passphrase'/,
+            );
         });
 
         it("has the ids for the next run, and keys only as secrets", () => {

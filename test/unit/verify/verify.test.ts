@@ -7,6 +7,7 @@ import type { Job, RunScript } from "../../../cli/verify/scripts";
 import { type Verification, Verifier } from "../../../cli/verify/verify";
 import { planCluster } from "../../../config/clusterPlan";
 import { smallCluster } from "../../support/configs/examples";
+import { HostFolder } from "../../support/hostFolder";
 
 /** Answers as the scripts in hosts/verify do. */
 class Cluster {
@@ -232,6 +233,15 @@ describe("verify", () => {
             (await cluster.findings()).join("\n"),
             /^w1: its kubelet has not reported on a new pod .* wrong MTU$/,
         );
+    });
+
+    it("says that there is nothing to verify before the first 'pulumi up'", async () => {
+        const host = new HostFolder(undefined, ["verify/objects.sh", "status/cluster.sh"]);
+        const { stderr } = host.run([], "echo ACTION=look | bash scripts/verify/objects.sh");
+        host.remove();
+        const cluster = sized(2);
+        cluster.outcome = () => ({ failed: stderr });
+        await assert.rejects(cluster.verify(), /No master is part of the cluster yet.*Run 'pulumi up' first/);
     });
 
     it("removes its objects if the API refuses some, and if it is ended", async () => {
