@@ -1,12 +1,6 @@
-/** red: fails, or would · yellow: may be unintended */
-export type Level = "red" | "yellow";
+import type { Finding, Level } from "../components/hostReport/finding";
 
-export interface Finding {
-    level: Level;
-    words: string;
-    /** What to do; empty if `words` says it. */
-    advice: string;
-}
+export type { Finding, Level };
 
 export function worstOf(findings: Finding[] = []): Level | "green" {
     const levels = findings.map(({ level }) => level);

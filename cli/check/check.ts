@@ -1,10 +1,10 @@
+import { type HostReport, reportOf } from "../../components/hostReport/checkReport";
 import { libraryScripts, lookWith } from "../../components/ssh/hostScripts";
 import { hostsAtOnce, runOnHosts } from "../../components/ssh/runOnHosts";
 import type { ClusterHosts } from "../stack/clusterHosts";
 import { chosenPlaces, looksOf } from "./looks";
-import { type HostReport, reportOf } from "./report";
 
-const scripts = [...libraryScripts(), "check/check.sh", "check/network.sh", "check/pods.sh", "check/listen.pl"];
+const scripts = [...libraryScripts(), "check/check.sh", "check/network.sh", "check/listen.pl"];
 
 /**
  * Checks hosts, and changes nothing on them.

@@ -1,6 +1,6 @@
+import type { HostReport } from "../../components/hostReport/checkReport";
 import { type Finding, findingsInWords, worstOf } from "../findings";
 import { table } from "../table";
-import type { HostReport } from "./report";
 
 /** Renders a table of the hosts, then the findings, worst first. */
 export function inWords(reports: HostReport[], findings: Map<string, Finding[]>): string {

@@ -1,10 +1,8 @@
+import type { HostReport } from "../../components/hostReport/checkReport";
+import { ownFindings } from "../../components/hostReport/ownFindings";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import type { Finding } from "../findings";
-import { podNeedsOf } from "./podNeeds";
-import type { HostReport } from "./report";
 
-/** Seconds. etcd warns from one second on, and a host's time reaches this machine with a short delay. */
-const clock = { yellow: 3, red: 300 };
 /** Milliseconds. etcd's heartbeat interval should be longer than a round trip, and kubeadm leaves it at 100. */
 const roundTrip = 50;
 
@@ -15,29 +13,14 @@ export function judge(reports: HostReport[], plan: ClusterPlan): Map<string, Fin
         reports.map((report) => [
             report.name,
             [
-                ...report.findings,
-                ...clockOf(report),
+                ...ownFindings(report, plan),
                 ...twinsOf(report, reports),
                 ...clusterOf(report, reports),
                 ...balancingOf(report, reports),
                 ...networkOf(report, byName),
-                ...podNeedsOf(report, plan),
             ],
         ]),
     );
-}
-
-function clockOf({ ahead = 0 }: HostReport): Finding[] {
-    const seconds = Math.abs(ahead);
-    return seconds < clock.yellow
-        ? []
-        : [
-              {
-                  level: seconds < clock.red ? "yellow" : "red",
-                  words: `its clock is ${seconds.toFixed(0)} s ${ahead > 0 ? "ahead of" : "behind"} this machine's`,
-                  advice: "synchronize it with chrony or systemd-timesyncd: certificates and leases depend on it",
-              },
-          ];
 }
 
 /**

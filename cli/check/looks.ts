@@ -57,16 +57,9 @@ export function chosenPlaces(plan: ClusterPlan, names: string[]): Place[] {
     return all.filter(({ name }) => names.length === 0 || names.includes(name));
 }
 
-function podSettings({ network, kubeadm }: ClusterPlan): string {
+function podSettings({ network }: ClusterPlan): string {
     const addon = namedAddon(network.cni);
-    return shellSettings({
-        CNI_FILE: addon ? networkAddons[addon].cniFile : "",
-        ADDON_LINKS: Object.values(networkAddons)
-            .flatMap(({ links }) => links)
-            .join(" "),
-        SERVICE_SUBNETS: network.serviceSubnet.replaceAll(",", " "),
-        RESOLV_CONF: String(kubeadm.kubeletConfiguration.resolvConf ?? ""),
-    });
+    return shellSettings({ CNI_FILE: addon ? networkAddons[addon].cniFile : "" });
 }
 
 /** Source: https://kubernetes.io/docs/reference/networking/ports-and-protocols/ */

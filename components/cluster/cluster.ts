@@ -20,6 +20,7 @@ import { stackedQuota } from "../hostFiles/etcdQuota";
 import { maintainedVersion } from "../hostFiles/maintainCommand";
 import { apiServerAddress } from "../hostFiles/nginxConfiguration";
 import { refusingRevokedNodes } from "../hostFiles/revocation";
+import { warnOfNewHosts } from "../hostReport/newHostWarnings";
 import type { LoadBalancer } from "../loadBalancer/loadBalancer";
 import { LoadBalancers } from "../loadBalancer/loadBalancers";
 import { byName, keyedByName } from "../nodes/byName";
@@ -204,6 +205,8 @@ export class KubeadmCluster extends pulumi.ComponentResource {
             plan.etcd.topology === "external"
                 ? new ExternalEtcd(`${name}-etcd`, { ...context, masters }, child)
                 : undefined;
+        const components = [...masters, ...workers, ...loadBalancers.all, ...(etcd?.members ?? [])];
+        warnOfNewHosts(components, plan, checked);
         const etcdReachable =
             plan.etcd.topology === "stacked"
                 ? []
@@ -320,7 +323,6 @@ export class KubeadmCluster extends pulumi.ComponentResource {
             child,
         );
         if (plan.maintenance) {
-            const components = [...masters, ...workers, ...loadBalancers.all, ...(etcd?.members ?? [])];
             const progress = checked.then(async ({ state }) => ({
                 reports: reportsInState(state, name, await resolved(init.id.result)),
                 recovered: recovery?.isPending ? recovery.facts.rounds : undefined,

@@ -29,6 +29,7 @@ export function hostSettings(name: string, role: Role, plan: ClusterPlan, node?:
         ...(role === "master" && plan.etcd.topology === "stacked" ? snapshotSettings(plan) : {}),
         ...(role === "master" || node?.reset ? { RETAIN_DATA_DAYS: String(plan.retainDataDays) } : {}),
         ...(role === "load-balancer" ? {} : { RESET: node?.reset ? "yes" : "no", ...nodeSettings(plan, ignored) }),
+        ...(node ? podSettings(plan) : {}),
         ...(node?.nodeIp && hasBothFamilies(node.nodeIp) ? { DUAL_STACK_IPS: node.nodeIp } : {}),
         ...(plan.adopted ? { ADOPTED: "yes" } : {}),
         ...(role !== "load-balancer" && plan.pki.external ? { EXTERNAL_CA: "yes" } : {}),
@@ -67,6 +68,15 @@ export function proxySettings({ proxy, endpoint, network }: ClusterPlan): Record
               NO_PROXY: [...ofCluster, splitHostAndPort(endpoint).host, ...proxy.noProxy].join(),
           }
         : {};
+}
+
+/** For the check of a new node (hosts/lib/node/pod-facts.sh). */
+function podSettings({ network, kubeadm }: ClusterPlan): Record<string, string> {
+    const { resolvConf } = kubeadm.kubeletConfiguration;
+    return {
+        SERVICE_SUBNETS: network.serviceSubnet.replaceAll(",", " "),
+        ...(resolvConf ? { RESOLV_CONF: String(resolvConf) } : {}),
+    };
 }
 
 function snapshotSettings({ snapshots }: ClusterPlan): Record<string, string> {

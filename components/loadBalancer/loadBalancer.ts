@@ -37,8 +37,8 @@ export class LoadBalancer extends pulumi.ComponentResource {
     readonly ready: HostStep;
     readonly config: LoadBalancerConfig;
     readonly host: Host;
-
-    private readonly installed: HostStep;
+    /** Installs nginx. */
+    readonly prepared: HostStep;
 
     constructor(
         private readonly args: LoadBalancerArgs,
@@ -49,7 +49,7 @@ export class LoadBalancer extends pulumi.ComponentResource {
         const { cluster, clusterId, plan, host, access, runner, pki, repairs } = args;
         this.config = host;
         this.host = new Host(host.name, { cluster, clusterId, access, runner, repairs: repairs[host.name] });
-        this.installed = this.host.firstStep(
+        this.prepared = this.host.firstStep(
             "install-load-balancer",
             pki.clusterFile.apply((clusterFile) => [clusterFile, hostSettings(host.name, "load-balancer", plan)]),
             {
@@ -58,14 +58,14 @@ export class LoadBalancer extends pulumi.ComponentResource {
                 delete: "remove-load-balancer",
             },
         );
-        this.host.hold("remove-load-balancer", { parent: this, dependsOn: this.installed });
+        this.host.hold("remove-load-balancer", { parent: this, dependsOn: this.prepared });
         const firstFiles = args.first.apply((backEnd) => [this.nginxFile([backEnd])]);
         // Follows the record of the master that initializes. Once masters have joined, the host ignores this step.
         const firstBackEnd = this.host.stepNamed(
             this.host.resourceName("first-back-end"),
             withGeneration("first-back-end", plan),
             this.host.withRepairs(firstFiles),
-            { parent: this, dependsOn: this.installed },
+            { parent: this, dependsOn: this.prepared },
         );
         this.ready = this.host.step("departures", this.departureFiles(pki), {
             parent: this,
@@ -97,7 +97,7 @@ export class LoadBalancer extends pulumi.ComponentResource {
             [],
             {
                 parent: this,
-                dependsOn: this.installed,
+                dependsOn: this.prepared,
                 delete: `remove-peer ${address}`,
                 retainOnDelete: other.lost,
             },

@@ -5,9 +5,7 @@
 #   PLACES    ports of this host that others will connect to: PORT/PROTOCOL, separated by spaces
 #   VISITS    connections that this host will open: lines "PORT/PROTOCOL ADDRESS NAME"
 #   VISITORS  hosts that will connect to this one: lines "PORT/PROTOCOL NAME"
-#   CNI_FILE, ADDON_LINKS, SERVICE_SUBNETS, RESOLV_CONF
-#             the configured add-on's file (may be empty), the links of all add-ons, the networks of Services, and
-#             kubelet's resolvConf (may be empty)
+#   CNI_FILE  the configured add-on's file; may be empty
 #   VIRTUAL_IP, INTERFACE, OWN_ADDRESS, PORT, PEERS
 #             load balancers with a virtual IP address: that address, its interface (may be empty), and the addresses of this
 #             load balancer and of the others
@@ -27,25 +25,21 @@ LOGIN_PROXY_HTTP=${http_proxy:-${HTTP_PROXY:-}} LOGIN_PROXY_HTTPS=${https_proxy:
 export LOGIN_PROXY_HTTP LOGIN_PROXY_HTTPS LOGIN_PROXY_EXCEPT
 unset {http,https,all,no}_proxy {HTTP,HTTPS,ALL,NO}_PROXY
 export NODE_NAME
+. "$STEP_LIB/core/finding.sh"
 . "$STEP_LIB/core/proxy.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/load-balancer/network.sh"
 . "$STEP_LIB/load-balancer/virtual-ip.sh"
 . "$STEP_LIB/node/containerd-version.sh"
-. "$STEP_LIB/node/foreign-files.sh"
 . "$STEP_LIB/node/host-check.sh"
 . "$STEP_LIB/node/identity.sh"
+. "$STEP_LIB/node/new-host.sh"
 . "$STEP_LIB/packages/manager.sh"
 . "$STEP_LIB/packages/$package_manager-repositories.sh"
 . "$STEP_LIB/system/firewall.sh"
-. "$STEP_LIB/system/network-manager.sh"
-. "$STEP_LIB/system/selinux.sh"
 . "$here/network.sh"
-. "$here/pods.sh"
 . /dev/stdin
-
-fact() { printf 'fact\t%s\t%s\n' "$1" "$2"; }
 
 tell_facts() {
   fact system "$(. /etc/os-release && echo "$PRETTY_NAME"), $(uname -m)"
@@ -78,24 +72,8 @@ check_role() {
     ! containerd_is_old || [ "$CONTAINERD_UPGRADE" = yes ] \
       || finding red "containerd $(containerd_version) is older than 2.0" "set 'containerd: { upgrade: true }', or upgrade it yourself"
     if [ ! -e "$attempt_marker" ]; then check_new_host; fi
-    check_leftovers
-    check_firewall
-    check_network_manager
-    if [ "$ROLE" != etcd ]; then tell_pod_facts; fi
+    check_joining_host
   fi
-}
-
-# Reports what other clusters and container engines left.
-check_leftovers() {
-  local file files links
-  files=$(files_in /etc/cni/net.d | paste -sd ' ')
-  [ -z "$files" ] || finding yellow "there are networks of another container engine: $files" \
-    "pods get the network whose file name sorts first${CNI_FILE:+, and that of the add-on is $CNI_FILE}; remove the files before the add-on's if nothing needs them"
-  links=$(find /sys/class/net -mindepth 1 -printf '%f\n' | { grep -xE "${ADDON_LINKS// /|}|cali.*" || true; } | paste -sd ' ')
-  [ -z "$links" ] || finding yellow "there are network interfaces of a former cluster: $links" "restart the host"
-  for file in /etc/default/kubelet /etc/sysconfig/kubelet; do
-    ! grep -qs -- '--root-dir' "$file" || finding red "$file sets --root-dir, but kubeadm-ha expects kubelet's data in /var/lib/kubelet" "remove the argument"
-  done
 }
 
 # Checks that this host reaches the sources of its downloads, through the proxy if there is one.
@@ -118,23 +96,6 @@ sources() {
     repository_urls
     if [ "$ROLE" != etcd ]; then echo "https://${IMAGE_REPOSITORY:-registry.k8s.io}/v2/" | sed 's#^\(https://[^/]*\)/.*#\1/v2/#'; fi
   fi
-}
-
-# sudo would save what steps read, and that includes keys. Source: sudoers(5), log_input and log_stdin
-check_sudo_log() {
-  local settings setting
-  [ -n "${SUDO_USER:-}" ] || return 0
-  settings=$(sudo --list --other-user="$SUDO_USER" 2>/dev/null) || return 0
-  for setting in log_input log_stdin; do # the last value of each counts
-    [ "$(grep -oE "!?\b$setting\b" <<<"$settings" | tail -n 1)" = "$setting" ] || continue
-    finding red "sudo writes the input of commands to its log, and masters get keys there" "add 'Defaults:$SUDO_USER !log_input, !log_stdin' to sudoers"
-    return
-  done
-}
-
-check_names() {
-  local name=${ENDPOINT%:*}
-  getent ahosts "${name//[\[\]]/}" >/dev/null || finding red "$name, the cluster's endpoint, does not resolve" "add it to DNS, or to /etc/hosts of all hosts"
 }
 
 # etcd needs 99 of 100 writes on the disk within 10 ms.
@@ -188,9 +149,7 @@ if [ "$ROLE" = load-balancer ]; then
   if [ -e /etc/kubeadm-ha/nginx.conf ]; then
     check_boot_services kubeadm-ha-load-balancer kubeadm-ha-health-check
   else
-    check_ports
-    check_selinux
-    check_firewall
+    check_new_load_balancer
   fi
   if [ -n "${VIRTUAL_IP:-}" ]; then check_virtual_ip; fi
 else
@@ -205,4 +164,4 @@ visit
 if [ "$ROLE" != load-balancer ]; then check_sources; fi
 check_names
 if [ "$ROLE" = master ]; then tell_api_servers; fi
-printf 'time\t%s\n' "$EPOCHREALTIME"
+tell_time

@@ -17,6 +17,7 @@ unset {http,https,all,no}_proxy {HTTP,HTTPS,ALL,NO}_PROXY
 . /dev/stdin
 export ETCD=${ETCD:-external}
 . "$STEP_LIB/certificates/renewal.sh"
+. "$STEP_LIB/core/finding.sh"
 . "$STEP_LIB/core/record.sh"
 . "$STEP_LIB/etcd/raft.sh"
 . "$STEP_LIB/etcd/snapshots.sh"
@@ -28,8 +29,6 @@ export ETCD=${ETCD:-external}
 . "$here/cluster.sh"
 
 exec 3>&1
-
-fact() { printf 'fact\t%s\t%s\n' "$1" "$2"; }
 
 # Replaces that of a step, which writes a file.
 # shellcheck disable=SC2317  # the libraries call it

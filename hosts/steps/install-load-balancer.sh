@@ -8,6 +8,7 @@ set -euo pipefail
 . "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/load-balancer/nginx.sh"
 . "$STEP_LIB/load-balancer/service.sh"
+. "$STEP_LIB/node/new-host.sh"
 . "$STEP_LIB/packages/manager.sh"
 . "$STEP_LIB/system/firewall.sh"
 . "$STEP_LIB/system/selinux.sh"
@@ -47,7 +48,10 @@ receive_files_for_present_name() {
 receive_file # the cluster's CA
 refuse_other_load_balancer /run/kubeadm-ha/cluster-ca.crt
 receive_files_for_present_name
-if [ ! -e "$nginx_conf" ]; then refuse_red "$(check_selinux)"; fi
+if [ ! -e "$nginx_conf" ]; then
+  refuse_red "$(check_selinux)"
+  report_new_host check_new_load_balancer
+fi
 follow_selinux
 follow_firewall load-balancer
 enable_stream_module

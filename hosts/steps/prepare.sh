@@ -14,6 +14,7 @@ set -euo pipefail
 . "$STEP_LIB/node/dual-stack.sh"
 . "$STEP_LIB/node/host-check.sh"
 . "$STEP_LIB/node/identity.sh"
+. "$STEP_LIB/node/new-host.sh"
 . "$STEP_LIB/node/node.sh"
 . "$STEP_LIB/node/patches.sh"
 . "$STEP_LIB/node/shutdown.sh"
@@ -111,6 +112,7 @@ else
   refuse_unsupported_upgrade
 fi
 refuse_unfit_host
+if is_new_host; then report_new_host check_joining_host; fi
 mv -f "$host_conf.new" "$host_conf"
 carry_cluster_id
 follow_selinux

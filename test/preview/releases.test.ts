@@ -16,7 +16,7 @@ const stepsOnWorker: Record<string, string[]> = {
     "0.1.0": ["hold", "hold", "maintain", "prepare"],
     "0.2.0": ["hold", "hold", "maintain", "prepare"],
     "05c9130": ["hold", "hold", "prepare"],
-    "0.3.0": [],
+    "0.3.0": ["prepare"],
 };
 
 for (const version of releases) {

@@ -9,11 +9,21 @@ readonly lib_finding=1
 
 finding() { printf '%s\t%s\t%s\n' "$1" "$2" "${3:-}"; }
 
+# fact KEY VALUE: what the program judges, because it knows the configuration.
+fact() { printf 'fact\t%s\t%s\n' "$1" "$2"; }
+
 # refuse_red FINDINGS: ends the step if one of them is red.
 refuse_red() {
   local red
   red=$(grep '^red' <<<"$1" || true)
   [ -z "$red" ] || die "$(cut -f2 <<<"$red" | in_one_line)" "$(cut -f3 <<<"$red" | in_one_line)"
+}
+
+say_findings() {
+  local message advice
+  while IFS=$'\t' read -r _ message advice; do
+    [ -z "$message" ] || say "warning: $message; $advice"
+  done <<<"$1"
 }
 
 in_one_line() { awk 'NF { printf "%s%s", between, $0; between = "; " }'; }

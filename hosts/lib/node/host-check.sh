@@ -6,6 +6,7 @@
 [[ -v lib_host_check ]] && return
 readonly lib_host_check=1
 . "$STEP_LIB/core/finding.sh"
+. "$STEP_LIB/core/proxy.sh"
 . "$STEP_LIB/core/version.sh"
 . "$STEP_LIB/node/dual-stack.sh"
 . "$STEP_LIB/node/foreign-files.sh"
@@ -15,13 +16,12 @@ readonly lib_host_check=1
 . "$STEP_LIB/packages/manager.sh"
 . "$STEP_LIB/system/selinux.sh"
 
+# For a new host, it prints the other findings, of which the program warns.
 refuse_unfit_host() {
-  local of_boot color message advice
-  of_boot=$(check_boot)
-  refuse_red "$(check_system && echo "$of_boot" && { ! is_new_host || check_new_host; })"
-  while IFS=$'\t' read -r color message advice; do
-    [ "$color" != yellow ] || say "warning: $message; $advice"
-  done <<<"$of_boot"
+  local found
+  found=$(check_system && check_boot && { ! is_new_host || check_new_host; }) || true
+  refuse_red "$found"
+  if is_new_host; then echo "$found"; else say_findings "$found"; fi
 }
 
 is_new_host() { [ ! -e "$attempt_marker" ] && ! has_joined && ! is_member_by_hand; }
@@ -36,14 +36,32 @@ check_swap() {
     missing=$(swap_beyond_memory)
     [ -z "$missing" ] || finding red "swap cannot be switched off: $missing MiB of it do not fit into the memory" "stop programs on this host, or drain it"
   elif [ "$SWAP_ALLOWED" != yes ]; then
-    finding red "swap is on, and kubelet would not start" "set 'swap: disable', or kubeletConfiguration.failSwapOn: false"
+    finding red "swap is on, and kubelet would not start" "set 'swap: disable', or kubeadm.kubeletConfiguration.failSwapOn: false"
   fi
 }
 
 check_system() {
   [ "$(ps -o comm= -p 1)" = systemd ] || finding red "systemd does not run as process 1" "kubelet and containerd are systemd services; use a host with systemd"
   check_swap
-  [ "$PACKAGES" != apt ] || check_package_manager
+  if [ "$PACKAGES" = bundle ]; then check_bundle_architecture; else check_package_manager; fi
+}
+
+# Reads only the first bytes of a program. Other checks report a bundle that cannot be read.
+check_bundle_architecture() {
+  local of_bundle own
+  of_bundle=$(with_proxy curl --fail --silent --max-time 10 --range 0-19 "$BUNDLE_URL/bin/kubeadm" 2>/dev/null </dev/null | elf_architecture) || true
+  [ -n "$of_bundle" ] || return 0
+  own=$(uname -m | sed 's/^x86_64$/amd64/; s/^aarch64$/arm64/')
+  [ "$of_bundle" = "$own" ] || finding red "the bundle is for $of_bundle, and this host is $own" \
+    "use a bundle for $own (KUBEADM_HA_ARCH); if the hosts differ, use 'packages: { source: apt }'"
+}
+
+# Prints the architecture of the program on stdin, if bundles exist for it. Source: elf(5), e_machine
+elf_architecture() {
+  case $(head -c 20 | od -An -v -tx1 | tr -d ' \n') in
+    7f454c46*3e00) echo amd64 ;;
+    7f454c46*b700) echo arm64 ;;
+  esac
 }
 
 check_new_host() {
@@ -75,14 +93,16 @@ check_size() {
   fi
 }
 
+has_cgroup_v2() { [ -e /sys/fs/cgroup/cgroup.controllers ]; }
+
 # Checks whether the kernel uses cgroup v1, with which kubelet does not start by default since 1.35.
 # Source: https://kubernetes.io/docs/concepts/architecture/cgroups/
-lacks_cgroup_v2() { [ ! -e /sys/fs/cgroup/cgroup.controllers ] && [ "$(minor_of "$KUBERNETES_VERSION")" -ge 35 ]; }
+lacks_cgroup_v2() { ! has_cgroup_v2 && [ "$(minor_of "$KUBERNETES_VERSION")" -ge 35 ]; }
 
 check_cgroups() {
   ! lacks_cgroup_v2 || [ "${CGROUP_V1_ALLOWED:-no}" = yes ] || is_ignored systemverification \
     || finding red "the kernel uses cgroup v1, and kubelet $KUBERNETES_VERSION would not start" \
-      "boot the host with systemd.unified_cgroup_hierarchy=1, or set kubeletConfiguration.failCgroupV1: false"
+      "boot the host with systemd.unified_cgroup_hierarchy=1, or set kubeadm.kubeletConfiguration.failCgroupV1: false"
 }
 
 # Source: https://kubernetes.io/docs/reference/networking/ports-and-protocols/

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
-# What the next boot would change on a node: swap, kernel modules, kernel settings and services. For `prepare`,
-# `npm run check` and `npm run status`.
+# What the next boot would change on a node: swap, kernel modules, kernel settings, /etc/hosts and services. For
+# `prepare`, `npm run check` and `npm run status`.
 
 [[ -v lib_next_boot ]] && return
 readonly lib_next_boot=1
@@ -12,7 +12,9 @@ readonly lib_next_boot=1
 check_next_boot() {
   check_boot_swap "$1"
   check_boot_modules "${2:-}"
-  if [ "$ROLE" != etcd ]; then check_boot_sysctls "${2:-}"; fi
+  [ "$ROLE" != etcd ] || return 0
+  check_boot_sysctls "${2:-}"
+  check_boot_hosts_file
 }
 
 # An adopted node has its own settings.
@@ -81,6 +83,26 @@ check_boot_sysctls() {
     finding "${1:-yellow}" "$file sets $key to 0 at each boot: pods would lose their network" "remove that line"
   done
 }
+
+check_boot_hosts_file() {
+  local name
+  cloud_init_writes_hosts || return 0
+  name=${ENDPOINT%:*}
+  has_name "$name" /etc/hosts && ! has_name "$name" /etc/cloud/templates/hosts.*.tmpl || return 0
+  timeout 3 getent --service=dns ahosts "$name" >/dev/null \
+    || finding yellow "cloud-init writes /etc/hosts at each boot, and then $name, the cluster's endpoint, would not resolve" \
+      "add the name to DNS, or to the distribution's file in /etc/cloud/templates"
+}
+
+# The last value counts, and that of the user data comes last. Source: cloud-init, cloudinit/config/cc_update_etc_hosts.py
+cloud_init_writes_hosts() {
+  [ -d /etc/cloud ] && [ ! -e /etc/cloud/cloud-init.disabled ] || return 1
+  { grep -hs '^manage_etc_hosts:' /etc/cloud/cloud.cfg{,.d/*.cfg} /var/lib/cloud/instance/{vendor-,}cloud-config.txt || true; } \
+    | tail -n 1 | grep -qiE "^[a-z_]+: *['\"]?(true|yes|on|1|template)"
+}
+
+# has_name NAME HOSTS-FILE…
+has_name() { grep -qsiE "^[^#]*[^#[:space:]]\s+${1//./\\.}(\s|#|$)" "${@:2}"; }
 
 # check_boot_services UNIT…
 check_boot_services() {

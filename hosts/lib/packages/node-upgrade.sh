@@ -93,7 +93,7 @@ refuse_unsupported_upgrade() {
 refuse_cgroup_v1() {
   ! lacks_cgroup_v2 || grep -qs '^failCgroupV1: false$' /var/lib/kubelet/config.yaml \
     || die "the kernel of this node uses cgroup v1, and kubelet $KUBERNETES_VERSION would not start" \
-      "boot the host with systemd.unified_cgroup_hierarchy=1; or set kubernetesVersion to $(installed_version) again, and kubeletConfiguration.failCgroupV1: false, and run 'pulumi up'; then upgrade"
+      "boot the host with systemd.unified_cgroup_hierarchy=1; or set kubernetesVersion to $(installed_version) again, and kubeadm.kubeletConfiguration.failCgroupV1: false, and run 'pulumi up'; then upgrade"
 }
 
 # kubeadm wrote this argument until 1.34, and kubelet has ignored it. Since 1.35, kubelet does not start with it.

@@ -15,7 +15,6 @@ import {
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { parse, stringify } from "yaml";
-import type { HostReport } from "../../../cli/check/report";
 import type { Result } from "../../../cli/cis/report";
 import type { Finding } from "../../../cli/findings";
 import { clearInterruptedRun } from "../../../cli/stack/interruptedRun";

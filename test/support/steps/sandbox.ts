@@ -23,15 +23,20 @@ import { chosenTools, systemProgram } from "./tools";
 /** Programs of this machine that steps may run. They work only on files and text. */
 const tools =
     `awk base64 basename bash cat chmod cksum cmp comm cp cut date diff dirname du find flock grep head install join
-    ln ls md5sum mkdir mv paste readlink rm rmdir sed sha256sum sort stat tail tar tee touch tr wc xargs`.split(/\s+/);
+    ln ls md5sum mkdir mv od paste readlink rm rmdir sed sha256sum sort stat tail tar tee touch tr uname wc xargs`.split(
+        /\s+/,
+    );
 /** Programs whose effect is not simulated, and whose output no step reads. */
 const withoutEffect = [
     "chattr",
     "conntrack",
+    "getent",
     "ip",
     "iptables",
     "journalctl",
+    "losetup",
     "modprobe",
+    "mount",
     "renice",
     "socat",
     "sync",
@@ -141,7 +146,7 @@ export class Sandbox {
         host.write("proc/1/comm", "systemd\n");
         host.write("proc/stat", "btime 0\n");
         host.write("proc/sys/kernel/random/boot_id", "boot-0\n");
-        host.write("sys/fs/cgroup/cgroup.controllers", "");
+        host.write("sys/fs/cgroup/cgroup.controllers", "cpuset cpu memory pids\n");
         for (const folder of ["modules-load.d", "sysctl.d", "systemd/system"]) {
             mkdirSync(join(host.path, "etc", folder), { recursive: true });
         }

@@ -2,7 +2,7 @@ import { strict as assert } from "node:assert";
 import { inWords } from "../../../cli/check/inWords";
 import { judge } from "../../../cli/check/judgement";
 import { looksOf } from "../../../cli/check/looks";
-import { type HostReport, reportOf } from "../../../cli/check/report";
+import { type HostReport, reportOf } from "../../../components/hostReport/checkReport";
 import { planCluster } from "../../../config/clusterPlan";
 import { smallCluster } from "../../support/configs/examples";
 import { assertGolden } from "../../support/golden";

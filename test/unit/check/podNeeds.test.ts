@@ -1,6 +1,6 @@
 import { strict as assert } from "node:assert";
 import { judge } from "../../../cli/check/judgement";
-import { reportOf } from "../../../cli/check/report";
+import { reportOf } from "../../../components/hostReport/checkReport";
 import { planCluster } from "../../../config/clusterPlan";
 import { smallCluster } from "../../support/configs/examples";
 

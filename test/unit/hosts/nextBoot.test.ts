@@ -141,4 +141,18 @@ describe("the next boot of a host", () => {
         assert.equal(statSync(file).mode & 0o777, 0o640);
         assert.ok(lstatSync(join(host.path, "etc/fstab")).isSymbolicLink());
     });
+
+    it("finds an endpoint that is only in an /etc/hosts which cloud-init writes anew", () => {
+        const found = (inDns = false) =>
+            run(`timeout() { ${inDns}; }; check_next_boot red red`, { ENDPOINT: "api.home.test:6443" });
+        host.write("etc/hosts", "192.0.2.10 lb api.home.test\n");
+        host.write("etc/cloud/templates/hosts.debian.tmpl", "127.0.1.1 {{fqdn}}\n# 192.0.2.10 api.home.test\n");
+        host.write("etc/cloud/cloud.cfg", "manage_etc_hosts: localhost\n");
+        assert.equal(found(), "");
+        host.write("var/lib/cloud/instance/cloud-config.txt", "manage_etc_hosts: true\n");
+        assert.match(found(), /^yellow\tcloud-init writes \/etc\/hosts at each boot, and then api.home.test/);
+        assert.equal(found(true), "");
+        host.write("etc/cloud/templates/hosts.debian.tmpl", "192.0.2.10 api.home.test\n");
+        assert.equal(found(), "");
+    });
 });

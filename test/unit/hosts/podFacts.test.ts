@@ -44,10 +44,10 @@ describe("what hosts tell about the pod network", () => {
             "10.0.0.0/8 dev wg0 scope link",
             "172.16.0.0/12 via 192.0.2.1 dev eth0 proto dhcp",
         ];
-        const told = bash(`. check/pods.sh
+        const told = bash(`STEP_LIB=lib STEP_NAME=test; . lib/node/pod-facts.sh
             SERVICE_SUBNETS= RESOLV_CONF=/dev/null
             ip() { echo '${routes.join("\n")}'; }
-            forwarding_blockers() { :; }
+            blockers_of() { :; }; active_firewalls() { :; }
             modprobe() { :; }
             fact() { [ "$1" != routes ] || echo "$2"; }
             tell_pod_facts`);
@@ -55,8 +55,7 @@ describe("what hosts tell about the pod network", () => {
     });
 
     it("reports the links that Calico's pods have left", () => {
-        const told = bash(`eval "$(sed -n '/^check_leftovers()/,/^}/p' check/check.sh)"
-            ADDON_LINKS='cni0 flannel.1'
+        const told = bash(`STEP_LIB=lib STEP_NAME=test; . lib/node/new-host.sh
             files_in() { :; }
             find() { printf '%s\\n' eth0 cni0 cni01 cali0123456789a; }
             finding() { echo "$2"; }

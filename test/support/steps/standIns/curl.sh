@@ -10,7 +10,7 @@ pod_runs() { [ -e "$cluster/pods/$1.$component" ]; }
 url=${*: -1}
 about_url "$url"
 case $url in
-  file://*) option output && cp "${url#file://}" "$value" ;;
+  file://*) if option output; then cp "${url#file://}" "$value"; else cat "${url#file://}"; fi ;;
   *"//${addresses[lb]}:6443/"*) if api_serves "$url"; then reply curl-ok; else reply curl-refused; fi ;;
   *:6443/readyz) component=kube-apiserver respond pod_runs api_server_serves ;;
   *:10248/healthz) respond kubelet_runs true ;;

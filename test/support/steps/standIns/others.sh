@@ -44,7 +44,7 @@ case $call in
   'nft list table '*) reply no-table ;;
   'nft delete table inet kubeadm_ha') rm -f "$cluster/closed.$HOST" ;;
   'nft --file -') if [[ $(cat) == *'dport 2379 ct state new'* ]]; then : >"$cluster/closed.$HOST"; fi ;;
-  'nft delete table '*) ;;
+  'nft delete table '* | 'nft list chains') ;;
   'openssl x509 '*) read_certificate "$@" ;;
   'openssl dgst '* | 'openssl verify '*) exec real-openssl "$@" ;;
   'openssl s_client -connect '*) about_url "//$3" && cat "$SANDBOX/$name/etc/kubernetes/pki/apiserver.crt" ;;

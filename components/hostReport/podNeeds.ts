@@ -1,12 +1,12 @@
 import ipaddr from "ipaddr.js";
-import { wordsOf } from "../../components/hostReport/hostAnswer";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { namedAddon } from "../../config/networkAddons";
 import { familyOf } from "../../config/schema/families";
-import type { Finding } from "../findings";
-import type { HostReport } from "./report";
+import type { HostReport } from "./checkReport";
+import type { Finding } from "./finding";
+import { wordsOf } from "./hostAnswer";
 
-/** Finds what would keep pods on a new node from working (hosts/check/pods.sh). Only warns: the host itself can join. */
+/** Finds what would keep pods on a new node from working (hosts/lib/node/pod-facts.sh). Only warns: the host itself can join. */
 export function podNeedsOf({ facts }: HostReport, { network }: ClusterPlan): Finding[] {
     if (facts.routes === undefined) {
         return [];
@@ -40,6 +40,16 @@ export function podNeedsOf({ facts }: HostReport, { network }: ClusterPlan): Fin
                 `accept those from and to ${network.podSubnet}: pods need that`,
             ]),
     ];
+    const accepted = wordsOf(facts["input-accepted"]).filter((source) => ipaddr.isValidCIDR(source));
+    const refused = network.podSubnet
+        .split(",")
+        .filter((subnet) => !accepted.some((source) => isWithin(subnet, source)));
+    if (facts["input-blocked"] && refused.length > 0) {
+        found.push([
+            `${facts["input-blocked"].split(",")[0]} drops incoming packets, and no rule accepts the pod network (${refused.join(", ")})`,
+            "accept packets from it: pods connect to ports 6443 and 10250 of the nodes",
+        ]);
+    }
     const local = servers.filter((server) => ipaddr.parse(server).range() === "loopback");
     if (servers.length === 0 || local.length > 0) {
         const what =

@@ -1,11 +1,11 @@
-import type { TimedOutcome } from "../../components/ssh/runOnHosts";
-import type { Finding } from "../findings";
+import type { TimedOutcome } from "../ssh/runOnHosts";
+import type { Finding } from "./finding";
 
 /** The result of the check on one host (hosts/check/check.sh). */
 export interface HostReport {
     name: string;
     findings: Finding[];
-    /** By key: system, size, cluster-id, machine-id, product-uuid, firewall, fsync, api-server, balanced-to, and those of pods.sh. */
+    /** By key: system, size, cluster-id, machine-id, product-uuid, firewall, fsync, api-server, balanced-to, and those of hosts/lib/node/new-host.sh. */
     facts: Record<string, string>;
     /** Ports on which a program already listens: "6443/tcp". */
     taken: string[];

@@ -1,0 +1,84 @@
+# shellcheck shell=bash
+# What `npm run check` and `pulumi up` both report about a host that has not joined yet. No step refuses it: the first step
+# prints it, and the program warns (components/hostReport/newHostWarnings.ts).
+
+[[ -v lib_new_host ]] && return
+readonly lib_new_host=1
+. "$STEP_LIB/core/finding.sh"
+. "$STEP_LIB/node/foreign-files.sh"
+. "$STEP_LIB/node/host-check.sh"
+. "$STEP_LIB/node/network-addons.sh"
+. "$STEP_LIB/node/pod-facts.sh"
+. "$STEP_LIB/node/preflight.sh"
+. "$STEP_LIB/system/firewall.sh"
+. "$STEP_LIB/system/network-manager.sh"
+. "$STEP_LIB/system/selinux.sh"
+
+# report_new_host CHECK: prints its findings, and those that a host of any role can have. A failing check does not end the step.
+report_new_host() {
+  local of_sudo
+  of_sudo=$(check_sudo_log </dev/null)
+  say_findings "$of_sudo" # at once, because the next step gets keys
+  (
+    echo "$of_sudo"
+    "$1"
+    check_names
+    tell_time
+  ) </dev/null 2>>"$STEP_LOG" || true
+}
+
+check_joining_host() {
+  check_leftovers
+  check_firewall
+  check_network_manager
+  check_kubelet_needs
+  tell_addresses
+  [ "$ROLE" != etcd ] || return 0
+  check_kubeadm_preflight
+  tell_pod_facts
+}
+
+check_new_load_balancer() {
+  check_ports
+  check_selinux
+  check_firewall
+  tell_addresses
+}
+
+# Reports what other clusters and container engines left.
+check_leftovers() {
+  local file files links
+  files=$(files_in /etc/cni/net.d | paste -sd ' ')
+  [ -z "$files" ] || finding yellow "there are networks of another container engine: $files" \
+    "pods get the network whose file name sorts first${CNI_FILE:+, and that of the add-on is $CNI_FILE}; remove the files before the add-on's if nothing needs them"
+  links=$(find /sys/class/net -mindepth 1 -printf '%f\n' | { grep -xf <(printf '%s\n' "${addon_links[@]}" 'cali.*') || true; } | paste -sd ' ')
+  [ -z "$links" ] || finding yellow "there are network interfaces of a former cluster: $links" "restart the host"
+  for file in /etc/default/kubelet /etc/sysconfig/kubelet; do
+    ! grep -qs -- '--root-dir' "$file" || finding red "$file sets --root-dir, but kubeadm-ha expects kubelet's data in /var/lib/kubelet" "remove the argument"
+  done
+}
+
+# sudo would save what steps read, and that includes keys. Source: sudoers(5), log_input and log_stdin
+check_sudo_log() {
+  local settings setting
+  [ -n "${SUDO_USER:-}" ] || return 0
+  settings=$(sudo --list --other-user="$SUDO_USER" 2>/dev/null) || return 0
+  for setting in log_input log_stdin; do # the last value of each counts
+    [ "$(grep -oE "!?\b$setting\b" <<<"$settings" | tail -n 1)" = "$setting" ] || continue
+    finding red "sudo writes the input of commands to its log, and keys reach this host as such input" "add 'Defaults:$SUDO_USER !log_input, !log_stdin' to sudoers"
+    return
+  done
+}
+
+check_names() {
+  local name=${ENDPOINT%:*}
+  timeout 10 getent ahosts "${name//[\[\]]/}" >/dev/null || finding red "$name, the cluster's endpoint, does not resolve" "add it to DNS, or to /etc/hosts of all hosts"
+}
+
+# An address with a lifetime is "dynamic". Source: ip-address(8)
+tell_addresses() {
+  command -v ip >/dev/null || return 0
+  fact addresses "$(ip -4 -oneline address show | awk '{ sub(/\/.*/, "", $4); print $4 (/ dynamic / ? ",leased" : ",fixed") }' | paste -sd ' ')"
+}
+
+tell_time() { printf 'time\t%s\n' "$EPOCHREALTIME"; }

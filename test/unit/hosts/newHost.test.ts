@@ -1,0 +1,91 @@
+import { strict as assert } from "node:assert";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { gzipSync } from "node:zlib";
+import { newHostWarnings } from "../../../components/hostReport/newHostWarnings";
+import { planCluster } from "../../../config/clusterPlan";
+import { smallCluster } from "../../support/configs/examples";
+import { HostFolder } from "../../support/hostFolder";
+
+// The formats are those of iproute2 6.1, iptables 1.8.9, nftables 1.0.6 and sudo 1.9.13. test/cluster/install.test.ts runs these programs.
+describe("warnings about a new host", () => {
+    let host: HostFolder;
+    beforeEach(() => {
+        host = new HostFolder();
+    });
+    afterEach(() => host.remove());
+
+    function warnings(script, env = {}, changes = {}) {
+        const { status, stdout, stderr } = host.run(["node/new-host"], script, {
+            env: { ROLE: "worker", PACKAGES: "apt", ...env },
+        });
+        assert.equal(status, 0, stderr);
+        return newHostWarnings("w1", stdout, planCluster(smallCluster(changes)), Date.now() - 600_000).join("\n");
+    }
+
+    it("name the pod network if a packet filter accepts only the hosts", () => {
+        const filtered = (iptables, nft = "") =>
+            warnings(`iptables() { echo '${iptables}'; }; nft() { echo '${nft}'; }; active_firewalls() { :; }
+                fact routes ''; fact name-servers 192.0.2.1; tell_input_filter`);
+        const accept = (source) => `-A INPUT -s ${source} -j ACCEPT\n`;
+        const table = (sources) =>
+            `table inet filter {\n chain input {\n type filter hook input priority filter; policy drop;\n ip saddr ${sources} accept\n }\n}`;
+        assert.equal(filtered("-P INPUT ACCEPT"), "");
+        assert.match(filtered(`-P INPUT DROP\n${accept("192.0.2.0/24")}`), /INPUT of iptables .*\(10.244.0.0\/16\)/);
+        assert.match(filtered("-A INPUT -j REJECT\n-A FORWARD -s 10.244.0.0/16 -j ACCEPT"), /a rule in the chain/);
+        assert.equal(filtered(`-P INPUT DROP\n${accept("10.0.0.0/8")}`), "");
+        assert.match(filtered("", table("192.0.2.0/24")), /chain input in the nftables table inet filter/);
+        assert.equal(filtered("", table("{ 10.244.0.0/16, 192.0.2.0/24 }")), "");
+    });
+
+    it("name a node's address that is leased, or that the host does not have", () => {
+        const withAddress = (line) => warnings(`ip() { echo '2: eth0    inet ${line} eth0'; }; tell_addresses`);
+        assert.equal(withAddress("192.0.2.21/24 scope global"), "");
+        assert.match(withAddress("192.0.2.21/24 scope global dynamic"), /192.0.2.21 is leased by DHCP/);
+        assert.match(
+            withAddress("192.0.2.99/24 scope global dynamic"),
+            /no network interface has the address 192.0.2.21/,
+        );
+    });
+
+    it("name sudo's log, even if another check fails", () => {
+        const script = "sudo() { echo '    env_reset, log_input'; }; check_names() { :; }; report_new_host false";
+        assert.match(warnings(script, { SUDO_USER: "ops" }), /^w1: sudo writes .*\nwhat to do: add 'Defaults:ops /);
+    });
+
+    it("name a clock only if its time is outside of the run", () => {
+        const ahead = (seconds) => warnings(`printf 'time\\t%s\\n' ${Date.now() / 1000 + seconds}`);
+        assert.equal(ahead(-300), "");
+        assert.match(ahead(-4000), /clock is \d+ s behind/);
+        assert.match(ahead(4000), /clock is \d+ s ahead/);
+    });
+
+    it("name what kubeadm's preflight checks would refuse, unless these are ignored", () => {
+        host.write("etc/kubernetes/pki/ca.crt", "");
+        host.write("proc/sys/kernel/osrelease", "0.0-test\n");
+        const script = 'command() { [ "$2" != losetup ]; }; modprobe() { false; }; check_kubeadm_preflight';
+        assert.match(warnings(script), /losetup is missing[\s\S]*ca.crt is left[\s\S]*configuration cannot be read/);
+        writeFileSync(
+            join(host.path, "proc/config.gz"),
+            gzipSync("CONFIG_NAMESPACES=y\nCONFIG_NET_NS=m\n# CONFIG_PID_NS is not set\n"),
+        );
+        assert.match(warnings(script), /the kernel lacks CONFIG_PID_NS /);
+        const IGNORED_CHECKS = "fileexisting-losetup fileavailable--etc-kubernetes-pki-ca.crt systemverification";
+        assert.equal(warnings(script, { IGNORED_CHECKS }), "");
+    });
+
+    it("name what kubelet would refuse", () => {
+        host.write("sys/fs/cgroup/cgroup.controllers", "cpuset cpu io pids\n");
+        host.write("proc/sys/kernel/panic", "0\n");
+        assert.match(warnings("check_kubelet_needs"), /controllers are off, and kubelet needs them: memory$/m);
+        assert.equal(warnings("check_kernel_settings"), "");
+        const kubeadm = { kubeletConfiguration: { protectKernelDefaults: true } };
+        assert.match(warnings("check_kernel_settings", {}, { kubeadm }), /would not start without kernel.panic=10$/m);
+    });
+
+    it("name settings by their whole path", () => {
+        const script = "swap_is_on() { :; }; check_swap; check_cgroups";
+        const said = warnings(script, { KUBERNETES_VERSION: "1.37.2", SWAP_ALLOWED: "no" });
+        assert.equal(said.match(/ kubeadm\.kubeletConfiguration\.fail/g).length, 2);
+    });
+});
