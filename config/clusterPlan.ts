@@ -1,4 +1,5 @@
 import { profileWarnings } from "./defaults/cisProfile";
+import { withNodeRestriction } from "./defaults/nodeRestriction";
 import type {
     ClusterConfig,
     CompleteClusterConfig,
@@ -7,14 +8,13 @@ import type {
     NodeConfig,
 } from "./schema/cluster";
 import type { EncryptionConfig } from "./schema/encryption";
-import { hostAndPortOf } from "./schema/formats";
 import { auditWarnings } from "./validation/audit";
 import { validityWarnings } from "./validation/certificateValidity";
 import { ConfigError } from "./validation/configError";
 import { masterWarnings } from "./validation/counts";
 import { dateWarnings } from "./validation/dates";
 import { encryptionWarnings } from "./validation/encryption";
-import { balancedAddress, endpointWarnings } from "./validation/endpoint";
+import { endpointOf, endpointWarnings } from "./validation/endpoint";
 import { etcdWarnings } from "./validation/etcd";
 import { externalCaWarnings } from "./validation/externalCa";
 import { fileWarnings } from "./validation/files";
@@ -93,8 +93,10 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string)
     const { upgrade: upgradesContainerd, ...containerd } = config.containerd;
     const members = config.etcd.topology === "external" ? config.etcd.hosts : [];
     const loadBalancers = placedLoadBalancers({ ...config, masters: inUse }).map(({ balancer }) => balancer);
+    const restricted = withNodeRestriction(config);
     return {
         ...config,
+        kubeadm: restricted.kubeadm,
         ...(sshRoutes && { sshRoutes }),
         encryption: config.encryption || undefined,
         loadBalancers: loadBalancers.filter(({ lost }) => !lost),
@@ -116,7 +118,7 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string)
                 hosts.map(({ name }, index) => [name, index]),
             ),
         ),
-        endpoint: endpointOf(config),
+        endpoint: endpointOf(config) as string,
         warnings: [
             ...masterWarnings(masters.length, config.etcd),
             ...etcdWarnings(config),
@@ -136,6 +138,7 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string)
             ...fileWarnings(config),
             ...profileWarnings(config),
             ...unknownFields(config.kubeadm).map(({ path, words }) => `${path} ${words}`),
+            ...restricted.warnings,
             ...dateWarnings(config),
             ...secretWarnings(),
         ].map(masked),
@@ -151,12 +154,4 @@ function lostAmong(
         .map(({ name, lost, host, nodeIp }) => ({ name, role, host, nodeIp, lost, revoked: revoked.includes(name) }))
         .filter((host) => host.lost || host.revoked)
         .map(({ lost: _, ...host }) => host);
-}
-
-function endpointOf(config: CompleteClusterConfig): string {
-    if (config.endpoint) {
-        return config.endpoint;
-    }
-    const { host, port } = balancedAddress(config) as NonNullable<ReturnType<typeof balancedAddress>>;
-    return hostAndPortOf(host, port);
 }

@@ -138,3 +138,9 @@ function disagreement(config: CompleteClusterConfig): Mistake[] {
 function nodeAt(config: CompleteClusterConfig, host: string) {
     return placedNodes(config).find(({ node }) => [node.host, ...nodeAddresses(node)].includes(host));
 }
+
+/** host:port that every client of the API server uses. A valid configuration has one. */
+export function endpointOf(config: CompleteClusterConfig): string | undefined {
+    const balanced = config.endpoint ? undefined : balancedAddress(config);
+    return balanced ? hostAndPortOf(balanced.host, balanced.port) : config.endpoint;
+}

@@ -72,7 +72,7 @@ const ownedArguments: Record<string, Record<string, Owner>> = {
         "etcd-servers": kubeadmsOwn,
         "anonymous-auth": {
             words: `${health}. To allow only these requests, set cluster.anonymousRequests to health`,
-            value: () => "true",
+            value: () => ["true", "True", "TRUE", "t", "T", "1"], // as Go's strconv.ParseBool reads it
         },
     },
     "clusterConfiguration.controllerManager.extraArgs": {

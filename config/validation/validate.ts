@@ -28,6 +28,7 @@ import { withStandIns } from "./placeholders";
 import { withoutQuotes, withoutQuotesInComponents } from "./quotedValues";
 import { rejectedValues } from "./rejectedValues";
 import { removedSettings } from "./removedSettings";
+import { withoutRepeats } from "./repeatedValues";
 import { ownedMistakes } from "./reservedArguments";
 import { revokedMistakes } from "./revoked";
 import { schemaMistakes } from "./schemaIssues";
@@ -73,7 +74,7 @@ function parse(written: unknown): { input: unknown; parsed: z.ZodSafeParseResult
         parsed: clusterConfig.safeParse(input, { error: sayIssue, reportInput: true }),
     });
     const first = attempt(written);
-    return first.parsed.success ? first : attempt(withoutQuotes(written, jsonSchema()));
+    return first.parsed.success ? first : attempt(withoutRepeats(withoutQuotes(written, jsonSchema())));
 }
 
 let known: JsonSchema | undefined;

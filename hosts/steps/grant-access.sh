@@ -2,6 +2,8 @@
 # stdin, and changes the cluster's endpoint if the configuration has another one.
 set -euo pipefail
 . "$STEP_LIB/control-plane/endpoint.sh"
+. "$STEP_LIB/control-plane/node-restriction.sh"
+. "$STEP_LIB/control-plane/settings.sh"
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/node/identity.sh"
@@ -10,19 +12,28 @@ set -euo pipefail
 
 readonly rules=/run/kubeadm-ha/access.json
 
-# The new rules let nodes delete Nodes. NodeRestriction limits each node to its own.
-refuse_without_node_restriction() {
-  local plugins
-  plugins=$(sed -n 's/^ *- --enable-admission-plugins=//p' "$api_server_pod" 2>/dev/null) || true
-  [[ -z $plugins || ,$plugins, == *,NodeRestriction,* ]] || die "the API server runs without the admission plugin NodeRestriction" \
-    "add it to the API server's enable-admission-plugins, as kubeadm does by default; then run 'pulumi up' again"
+# Judges the wanted settings: `maintain` applies them only after this step.
+require_node_restriction() {
+  ! restricts_nodes "$manifests" || return 0
+  if [ "${ADOPTED:-no}" = yes ]; then refuse_without_node_restriction "$manifests"; fi
+  complete_configuration
+  render_manifests
+  refuse_without_node_restriction "$wanted_manifests"
+  if [ -z "$administrators" ]; then correct_new_cluster; fi
 }
+
+# No `maintain` follows the first success of this step. Masters that join read the settings from the cluster.
+correct_new_cluster() (
+  trap 'start_stopped_kubelet; remove_stand_in' EXIT
+  if is_ca_external; then stand_in_for_super_admin; fi
+  tell_cluster
+  change_control_plane "$(changed_manifests)" no
+  wait_for_api_server "$(step_kubeconfig)"
+)
 
 # A kubeconfig with a lower number was revoked, and would get its rights back.
 refuse_former_administrator() {
-  local present wanted
-  present=$(kube --request-timeout=30s get clusterrolebinding kubeadm-ha:administrators --ignore-not-found --output 'jsonpath={.subjects[0].name}') \
-    || die "the current administrators cannot be read"
+  local present=$administrators wanted
   wanted=$(grep -o 'kubeadm-ha:administrators-[0-9]*' "$rules" | head -n 1)
   [ "${wanted##*-}" -ge "${present##*-}" ] 2>/dev/null || [ -z "$present" ] \
     || die "pki.administrator is ${wanted##*-}, but was ${present##*-}: a revoked kubeconfig would be valid again" "set it to ${present##*-} or more"
@@ -30,9 +41,11 @@ refuse_former_administrator() {
 
 trap 'rm -f "$rules" && remove_identity' EXIT
 receive_files
-refuse_without_node_restriction
 wait_for_api_server "$(step_kubeconfig)"
+administrators=$(kube --request-timeout=30s get clusterrolebinding kubeadm-ha:administrators --ignore-not-found --output 'jsonpath={.subjects[0].name}') \
+  || die "the current administrators cannot be read"
 refuse_former_administrator
+require_node_restriction
 run kube --request-timeout=30s apply --filename "$rules" || die "the cluster's access rules could not be written"
 change_endpoint_of_cluster
 say "the rules for administrators and nodes are in place"

@@ -12,6 +12,7 @@ readonly lib_settings=1
 . "$STEP_LIB/control-plane/ca-rotation.sh"
 . "$STEP_LIB/control-plane/files.sh"
 . "$STEP_LIB/control-plane/kubeadm-phase.sh"
+. "$STEP_LIB/control-plane/node-restriction.sh"
 . "$STEP_LIB/control-plane/present-configuration.sh"
 . "$STEP_LIB/control-plane/restart.sh"
 . "$STEP_LIB/core/rollback.sh"
@@ -45,6 +46,7 @@ follow_settings() {
   if [ "${ADOPTED:-no}" != yes ]; then
     complete_configuration
     render_manifests
+    if restricts_nodes "$manifests"; then refuse_without_node_restriction "$wanted_manifests"; fi
     changed=$(changed_manifests)
     if control_plane_files_differ; then changed+="${changed:+$'\n'}files"; fi
     follow_names

@@ -202,7 +202,7 @@ export const badConfigs: Record<string, BadConfig[]> = {
     kubeadm: [
         withKubeadm("fields that other settings decide", {
             clusterConfiguration: {
-                kind: "ClusterConfiguration",
+                kind: "InitConfiguration",
                 kubernetesVersion: "1.35.0",
                 controlPlaneEndpoint: "x:1",
                 networking: { podSubnet: "10.0.0.0/16" },

@@ -37,7 +37,12 @@ write_certificates() {
 
 write_kubeconfigs() { for user; do answer "$user.conf" >"$kubernetes/$user.conf"; done; }
 
-write_control_plane() { for component in "${components[@]:1}"; do answer "$component.yaml" >"$manifests/$component.yaml"; done; }
+write_control_plane() {
+  for component in "${components[@]:1}"; do answer "$component.yaml" >"$manifests/$component.yaml"; done
+  if [[ $configuration =~ enable-admission-plugins[[:space:]]+value:\ \"?([A-Za-z,]+) ]]; then
+    echo "    - --enable-admission-plugins=${BASH_REMATCH[1]}" >>"$manifests/kube-apiserver.yaml"
+  fi
+}
 
 # write_etcd [STATE]
 write_etcd() {

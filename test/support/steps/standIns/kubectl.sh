@@ -72,7 +72,7 @@ print_etcd_pods() {
 
 delete_node() { find_node "$1" && rm -f "$cluster"/{nodes,cordons}/"$1"; }
 
-if [ "${words[1]}" = --local ]; then print_local && exit; fi
+if [ "${words[1]:-}" = --local ]; then print_local && exit; fi
 [ -e "$kubeconfig" ] || reply no-kubeconfig
 if [[ ${words[*]} == 'config view'* && $output =~ ([a-z-]+)\}$ ]]; then
   if kubeconfig_field "${BASH_REMATCH[1]}"; then echo "$value"; fi
@@ -96,6 +96,8 @@ case "${words[*]}" in
     ;;
   'get configmap kubeadm-config') version=$(<"$cluster/version") reply cluster-configuration ;;
   'get configmap/kubeadm-config '*) version=$(<"$cluster/version") reply objects ;;
+  'get clusterrolebinding kubeadm-ha:administrators') [ ! -e "$cluster/administrators" ] || cat "$cluster/administrators" ;;
+  apply) grep -om 1 'kubeadm-ha:administrators-[0-9]*' "$file" >"$cluster/administrators" ;;
   'apply '*) sed -n 's/^ *kubernetesVersion: v//p' "$file" >"$cluster/version" ;;
   'get deployment coredns') reply coredns ;;
   'get namespace kube-system') reply no-annotation ;;
