@@ -7,7 +7,6 @@ readonly lib_apt_repositories=1
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/packages/apt.sh"
 
-readonly own_lists=/etc/apt/sources.list.d/kubeadm-ha
 # The files with the package sources in use: those of kubeadm-ha or of the host.
 lists=()
 
@@ -100,11 +99,23 @@ update_lists() {
   for list in "${lists[@]}"; do
     apt_update -o Dir::Etc::sourcelist="$list" -o Dir::Etc::sourceparts=- -o APT::Get::List-Cleanup=0 \
       -o APT::Update::Error-Mode=any && continue
-    local entry
+    local entry key
     entry=$(grep -hE '^(deb |URIs:)' "$list" | sed 's/^deb \(\[[^]]*\] \)\?//' | head -n 1)
+    key=$(sed -En 's/^[^#]*signed-by(=|: *)(\/[^] ]*).*/\2/Ip' "$list" | head -n 1)
     rm -f "$own_lists"-*.list
+    ! has_expired_key || die "the signing key ${key:+$key }of $entry has expired" "$(advice_on_expired_key "$list")"
     die "apt-get update failed for $entry" "check URL, suite and signing key under packages"
   done
+}
+
+# advice_on_expired_key LIST: pkgs.k8s.io has one key, but the repository of a minor version without new releases may keep an
+# expired copy. Source: kubernetes/release#3818
+advice_on_expired_key() {
+  local where='for pkgs.k8s.io, that is Release.key of the newest minor version'
+  case $1 in
+    "$own_lists"-*) echo "its URL has no newer one: name that of the extended key as keyUrl under packages ($where)" ;;
+    *) echo "replace it with the extended key ($where), or remove $1: kubeadm-ha then writes its own" ;;
+  esac
 }
 
 package_of_version() { echo "$1=$2-*"; }

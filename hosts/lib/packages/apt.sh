@@ -10,6 +10,7 @@ readonly lib_apt=1
 
 export DEBIAN_FRONTEND=noninteractive
 
+readonly own_lists=/etc/apt/sources.list.d/kubeadm-ha
 readonly package_tool=apt-get
 readonly nginx_packages=(nginx-light libnginx-mod-stream)
 readonly kubelet_environments=(/etc/default/kubelet)
@@ -45,12 +46,28 @@ install_distribution_packages() { apt_install --no-install-recommends "$@"; }
 download_upgrades() {
   local planned
   mend_dpkg
-  apt_update -o APT::Update::Error-Mode=any || die "apt-get update failed, so the patches of this host are not known" \
-    "repair or remove the package source that the lines above name, then run 'pulumi up' again"
+  if ! apt_update -o APT::Update::Error-Mode=any; then
+    if has_expired_key && [ "${PACKAGES:-}" = apt ]; then renew_keys; fi
+    apt_update -o APT::Update::Error-Mode=any || die "apt-get update failed, so the patches of this host are not known" \
+      "repair or remove the package source that the lines above name, then run 'pulumi up' again"
+  fi
   pin_packages "$@"
   planned=$(apt_upgrade --simulate 2>>"$STEP_LOG") || die "apt-get cannot upgrade the packages of this host"
   upgrades=$(grep -c '^Inst ' <<<"$planned") || return 0
   run apt_upgrade --download-only || die "apt-get could not download the upgrades"
+}
+
+# Checks the last apt_update for the message of gpgv, or for that of sqv in Debian 13.
+has_expired_key() { [[ $update_output =~ EXPKEYSIG|Expired\ on ]]; }
+
+# Publishers extend their keys, and the host has the copy from its last installation.
+renew_keys() {
+  compgen -G "$own_lists-*.list" >/dev/null || return 0
+  . "$STEP_LIB/packages/apt-repositories.sh"
+  say "fetches the signing keys of its package sources again, because one has expired"
+  # After a failure, these sources are gone until the next installation. Patches do not need them: their packages are kept.
+  (use_repositories) || say "warning: $(paste -sd ';' "$STEP_REASON" | sed 's/;/; /')"
+  rm -f "$STEP_REASON"
 }
 
 install_upgrades() {
@@ -128,10 +145,10 @@ removed_by_install() { apt-get install --simulate "$@" 2>>"$STEP_LOG" | sed -n '
 # apt_update OPTION…: waits for the lock of the package lists. apt-get itself waits only for dpkg's lock.
 # shellcheck disable=SC2120
 apt_update() {
-  local words end=$((SECONDS + 600))
-  until words=$(with_proxy apt-get update "$@" 2>&1); do
-    log_line "$words"
-    [[ $words == *lists/lock* ]] && [ "$SECONDS" -lt "$end" ] || return 1
+  local end=$((SECONDS + 600))
+  until update_output=$(with_proxy apt-get update "$@" 2>&1); do
+    log_line "$update_output"
+    [[ $update_output == *lists/lock* ]] && [ "$SECONDS" -lt "$end" ] || return 1
     sleep 2
   done
 }
