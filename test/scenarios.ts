@@ -6,7 +6,8 @@ export const scenarios: Record<string, string> = {
     virtualMachine:
         "A worker with its own kernel, cgroup v2, AppArmor and swap: join, reboot, power cut, leave. A lab host inside it",
     packages: "Packages from apt repositories, and from a bundle over HTTP",
-    install: "Install the npm package, run `init` and `pulumi up`: for a list of hosts, and for a running cluster",
+    install:
+        "The README's commands with npm 10 to 12: install, create, preview with the workflows, grow. Adopt a cluster with `init --from`",
     package: "Programs with a Helm chart, with their own machines, and in other languages",
     ownProgram: "`status`, `cis`, `snapshot` and `recover` for one of two clusters in your own program",
     leaving: "Remove masters and workers, also against a disruption budget",

@@ -130,12 +130,18 @@ describe("init", function () {
         });
         assert.match(text("Pulumi.prod.yaml"), /^# yaml-language-server: .*\n.*\nconfig:\n(.*\n)+ +# To grow/);
         assert.equal(text("known_hosts"), lineOf("m1") + lineOf("w1") + lineOf("Front"));
+        assert.equal(text(".gitignore"), "node_modules\nkubeconfig\nplan.json\n");
         assert.equal(pulumi(["stack", "--show-name"]).stdout, "prod\n");
 
         const written = files();
         await run(options, () => assert.fail("asks again"));
         assert.deepEqual(files(), written);
         await assertRefused({ ...options, worker: [] }, /has a cluster already, with other settings \(workers\)/);
+
+        const onlyCi = { ci: "gitlab", master: undefined, endpoint: undefined };
+        await assertRefused({ ...onlyCi, stack: "other" }, /no cluster in Pulumi.other.yaml/);
+        await run(onlyCi);
+        assert.match(text(".gitlab-ci.yml"), /^preview-prod:$/m);
     });
 
     it("ends with the status of check, and prints the fingerprints with --yes", () => {

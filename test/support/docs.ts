@@ -29,3 +29,9 @@ export function readmeStackFile(): string {
     const readme = pages().find(({ path }) => path === "README.md") as Page;
     return codeIn(readme, "yaml")[0];
 }
+
+/** The first block of commands below a heading of a page. */
+export function commandsBelow(path: string, heading: string): string {
+    const [, text] = readFileSync(join(projectFolder, path), "utf8").split(`# ${heading}\n`);
+    return codeIn({ path, text }, "sh")[0];
+}
