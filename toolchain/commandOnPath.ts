@@ -20,6 +20,13 @@ export function commandOfTheMachine(command: string): string | undefined {
         .find(isProgram);
 }
 
+/** After `sudo env "PATH=$PATH"`, root has a user's PATH. The lab's scripts and dpkg need the folders for administrators. */
+export function completePathOfRoot(): void {
+    if (process.getuid?.() === 0) {
+        process.env.PATH = [...new Set(searchPath())].join(delimiter);
+    }
+}
+
 function searchPath(): string[] {
     return [...(process.env.PATH ?? "").split(delimiter).filter(Boolean), ...administratorsFolders];
 }

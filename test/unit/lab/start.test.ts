@@ -34,4 +34,12 @@ describe("npm start", () => {
         assert.match(stderr, /This machine cannot run the lab:\n {2}- A lab needs root/);
         assert.match(stderr, /Run: sudo env "PATH=\$PATH" npm start\n[\s\S]*'npm run preview'/);
     });
+
+    it("finds root's programs with the PATH of a user", () => {
+        const script =
+            'process.getuid = () => 0; require("./toolchain/runMain").runMain(async () => console.log(process.env.PATH))';
+        const options = { cwd: projectFolder, env: { PATH: "/usr/bin" }, encoding: "utf8" };
+        const { stdout } = spawnSync(process.execPath, ["--require=tsx/cjs", "--eval", script], options);
+        assert.match(stdout, /^\/usr\/bin:.*\/usr\/sbin/);
+    });
 });
