@@ -1,42 +1,30 @@
-import { clusterType, loadBalancerType, pkiType } from "../../components/pulumi/clusterTypes";
+import { loadBalancerType } from "../../components/pulumi/clusterTypes";
 import { masterType } from "../../components/pulumi/nodeTypes";
 import type { Kind } from "../../components/pulumi/resourceNames";
-import { isKept, type NodeFate, nodeFate } from "./nodeFate";
-import { isRenewalClock, ofKinds, type Part } from "./part";
-import type { PlannedResource } from "./plan";
-import { phaseOf } from "./rotation";
+import { type ChangesElsewhere, runsAnotherCommand } from "./changesElsewhere";
+import { type NodeFate, nodeFate } from "./nodeFate";
+import { ofKinds, type Part } from "./part";
 import { upgradeOf } from "./upgrade";
-
-/** Changes that reach nodes as secrets, so that a node's own steps do not show them. Each lists the clusters that have it. */
-export type SharedChanges = Record<"rotation" | "renewal" | "encryption", string[]>;
-
-export function sharedChanges(parts: Part[]): SharedChanges {
-    const pki = parts.find(({ type, component }) => type === pkiType && !component);
-    const steps = parts.find(({ type }) => type === clusterType)?.resources ?? [];
-    const clustersOf = (resources: PlannedResource[] = []): string[] =>
-        resources.flatMap(({ name }) => /^(.+)-(pki-|encryption$)/.exec(name)?.[1] ?? []);
-    return {
-        rotation: clustersOf(pki && phaseOf(pki) ? pki.resources : []),
-        renewal: clustersOf(pki?.resources.filter((one) => isRenewalClock(one) && !isKept(one))),
-        encryption: clustersOf(steps.filter(runsAnotherCommand)),
-    };
-}
 
 const removedEarlier = "was removed earlier: only its state is deleted, and nothing runs";
 const firstSteps: Kind[] = ["host", "prepare", "install-load-balancer"];
 
 /** What a plan does to a host. Each phrase continues the host's name. */
-export function hostChanges(planned: Part, shared: SharedChanges, lacksLogin: boolean): string[] {
-    const part = lacksLogin ? withoutLoginUpdates(planned, shared) : planned;
-    const fate = part.type === loadBalancerType ? fateOfLoadBalancer(part) : fateOfNode(part);
-    if (fate) {
-        return [fate];
-    }
-    const changes = [
-        has(part, "update", "node") && changeOfNode(part, shared),
-        has(part, "update", "maintain-etcd") && "restarts etcd if its version, its settings or its CA differ",
+export function hostChanges(planned: Part, elsewhere: ChangesElsewhere, lacksLogin: boolean): string[] {
+    const part = lacksLogin ? withoutLoginUpdates(planned, elsewhere) : planned;
+    const fate = part.type === loadBalancerType ? fateOfLoadBalancer(part) : fateOfNode(part, elsewhere);
+    const drains = [
         has(part, "create", "containerd") && "is drained and gets a new containerd, if it has version 1",
         has(part, "create", "drain") && "is drained, and stays cordoned",
+    ].filter((change) => change !== false);
+    if (fate) {
+        return [fate, ...drains];
+    }
+    const changes = [
+        has(part, "update", "node") && changeOfNode(part, elsewhere),
+        has(part, "update", "maintain-etcd") && "restarts etcd if its version, its settings or its CA differ",
+        elsewhere.etcdMembers && "restarts its API server with other etcd members",
+        ...drains,
         has(part, "delete", "drain") && "is uncordoned",
         ofKinds(part, ["back-ends"]).some(({ changed }) => changed.length > 0) &&
             "reloads nginx with new backends or settings",
@@ -47,20 +35,21 @@ export function hostChanges(planned: Part, shared: SharedChanges, lacksLogin: bo
         ofKinds(part, ["patch"]).some(runsAnotherCommand) && "may be patched and rebooted (maintenance)",
         has(part, "update", "hold") && "has a new address or login",
     ].filter((change) => change !== false);
-    return changes.length > 0 ? changes : [smallChange(part, shared)];
+    return changes.length > 0 ? changes : [smallChange(part, elsewhere)];
 }
 
-function withoutLoginUpdates(part: Part, shared: SharedChanges): Part {
-    const getKeys = isIn(part, Object.values(shared).flat()) ? ofKinds(part, ["node", "maintain-etcd"]) : [];
+function withoutLoginUpdates(part: Part, elsewhere: ChangesElsewhere): Part {
+    const getKeys =
+        elsewhere.rotation || elsewhere.renewal || elsewhere.encryption ? ofKinds(part, ["node", "maintain-etcd"]) : [];
     const resources = part.resources.filter(
         (one) => one.operation !== "update" || one.hasNewInput || getKeys.includes(one),
     );
     return { ...part, resources };
 }
 
-function fateOfNode(part: Part): string | undefined {
+function fateOfNode(part: Part, { adoption }: ChangesElsewhere): string | undefined {
     const phrases: Record<NodeFate, string | undefined> = {
-        joins: "joins the cluster",
+        joins: adoption ? "is adopted" : "joins the cluster",
         leaves: `leaves the cluster: it is ${ofKinds(part, ["node", "leave"]).length > 0 ? "drained, then " : ""}wiped`,
         "is lost": "is marked lost: another host removes it from the cluster, and nothing runs on it",
         "was removed": removedEarlier,
@@ -81,7 +70,7 @@ function fateOfLoadBalancer(part: Part): string | undefined {
 }
 
 /** The step's command has the version, and a digest of the settings. Only the host knows which of its programs they affect. */
-function changeOfNode(part: Part, shared: SharedChanges): string {
+function changeOfNode(part: Part, elsewhere: ChangesElsewhere): string {
     const isMaster = part.type === masterType;
     const restarts = isMaster ? "restarts its control plane" : "restarts kubelet";
     const upgrade = upgradeOf(part);
@@ -89,9 +78,9 @@ function changeOfNode(part: Part, shared: SharedChanges): string {
         return `goes from Kubernetes ${upgrade.from} to ${upgrade.to}: it is drained, and ${restarts} (rolling update)`;
     }
     const keys = [
-        isIn(part, shared.rotation) && "other CAs",
-        isMaster && isIn(part, shared.renewal) && "new certificates",
-        isMaster && isIn(part, shared.encryption) && "other encryption keys",
+        elsewhere.rotation && "other CAs",
+        isMaster && elsewhere.renewal && "new certificates",
+        isMaster && elsewhere.encryption && "other encryption keys",
     ].filter(Boolean);
     const hasSettings = ofKinds(part, ["node"]).some(runsAnotherCommand);
     if (keys.length > 0) {
@@ -103,9 +92,9 @@ function changeOfNode(part: Part, shared: SharedChanges): string {
 }
 
 /** The scripts are the one part of a first step that is not among its files. */
-function smallChange(part: Part, shared: SharedChanges): string {
+function smallChange(part: Part, elsewhere: ChangesElsewhere): string {
     const [first] = ofKinds(part, firstSteps);
-    if (first && isIn(part, shared.rotation)) {
+    if (first && elsewhere.rotation) {
         return "gets other CAs";
     }
     if (first?.changed.some((name) => name !== "command")) {
@@ -116,12 +105,4 @@ function smallChange(part: Part, shared: SharedChanges): string {
 
 function has(part: Part, operation: string, kind: Kind): boolean {
     return ofKinds(part, [kind]).some((resource) => resource.operation === operation);
-}
-
-function runsAnotherCommand({ operation, changed }: PlannedResource): boolean {
-    return operation === "create" || changed.includes("command");
-}
-
-function isIn({ node }: Part, clusters: string[]): boolean {
-    return clusters.some((cluster) => node?.startsWith(`${cluster}-`));
 }

@@ -1,6 +1,7 @@
 import { clusterType, foundingType, loadBalancerType, pkiType } from "../../components/pulumi/clusterTypes";
 import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
-import { hostChanges, sharedChanges } from "./hostChanges";
+import { changesElsewhere } from "./changesElsewhere";
+import { hostChanges } from "./hostChanges";
 import { isKept } from "./nodeFate";
 import { operations } from "./operations";
 import { isRenewalClock, type Part } from "./part";
@@ -18,15 +19,11 @@ const roles: Record<string, string> = {
  * Describes a plan in Markdown for a pull request: the preview's summary, then a line for each host and each other part.
  * It contains no values of the resources, except for Kubernetes versions.
  */
-export function planInWords(
-    { stack, counts, summaries, lacksLogin }: Plan,
-    parts: Part[],
-    namesResources = false,
-): string {
-    const shared = sharedChanges(parts);
+export function planInWords(plan: Plan, parts: Part[], namesResources = false): string {
+    const { stack, counts, summaries, lacksLogin } = plan;
     const lines = parts.flatMap((part) => [
         part.node
-            ? `- **${part.node}** (${roles[part.type ?? ""]}) ${hostChanges(part, shared, lacksLogin).join("; ")}`
+            ? `- **${part.node}** (${roles[part.type ?? ""]}) ${hostChanges(part, changesElsewhere(part.node, parts, plan), lacksLogin).join("; ")}`
             : `- **${otherTitle(part.type)}**${otherChange(part)}: ${counted(countsOf(part)).join(", ")}`,
         ...(namesResources ? [`  - ${operations(part)}`] : []),
     ]);
@@ -36,7 +33,9 @@ export function planInWords(
         lines.join("\n") || "Nothing changes.",
         `Resources: ${[...counted(counts), `${counts.same ?? 0} unchanged`].join(", ")}`,
         ...(lacksLogin && counts.update
-            ? ["This preview lacked a file for the login, so it also counts unchanged steps as updates (docs/ci.md)."]
+            ? [
+                  "This preview lacked a file for the login. So it counts unchanged steps as updates, and a new login or SSH address does not show (docs/ci.md).",
+              ]
             : []),
     ];
     return `${paragraphs.join("\n\n")}\n`;

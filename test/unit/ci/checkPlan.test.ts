@@ -28,7 +28,12 @@ const step = (op: string, name: string, state: object = {}): Step => ({
 });
 
 function judge(...steps: Step[]): Judgement {
-    return judgePlan(JSON.stringify({ steps, changeSummary: {} }), { resources: true });
+    const diagnostics = ["prod", "prod-eu"].map((name) => ({
+        urn: `urn:pulumi:prod::kubeadm-ha::kubeadm:index:KubeadmCluster::${name}`,
+        severity: "info",
+        message: "Kubernetes 1.37.2 at 192.0.2.10:6443, with 1 master and 0 workers.",
+    }));
+    return judgePlan(JSON.stringify({ steps, changeSummary: {}, diagnostics }), { resources: true });
 }
 
 describe("CI check of a plan", () => {
@@ -80,7 +85,23 @@ describe("CI check of a plan", () => {
             [/\) is drained, and stays cordoned$/m, step("update", "host"), step("create", "drain")],
             [/\) is uncordoned$/m, step("delete", "drain-undo")],
             [/\) gets other encryption keys, and restarts its control plane/, step("update", "node"), encrypts("prod")],
-            [/\) is compared with the configuration/, step("update", "node"), encrypts("other")],
+            [/\) is compared with the configuration/, step("update", "node"), encrypts("prod-eu")],
+            [
+                /\) is adopted; is drained and gets a new containerd/,
+                { op: "create", urn: parent },
+                { op: "create", urn: urn("kubeadm:index:Adoption$command:remote:Command", "prod-m1-inspect") },
+                step("create", "containerd"),
+            ],
+            [
+                /\) restarts its API server with other etcd members$/m,
+                step("update", "check-etcd"),
+                {
+                    op: "update",
+                    urn: urn("kubeadm:index:ExternalEtcd$command:remote:Command", "prod-m1-etcd-endpoints"),
+                    oldState: { inputs: { files: { endpoints: "e1" } } },
+                    newState: { inputs: { files: { endpoints: "e1 e2" } } },
+                },
+            ],
         ]) {
             assert.match(judge(...steps).words, expected);
         }
