@@ -16,6 +16,7 @@ readonly rules=/run/kubeadm-ha/access.json
 require_node_restriction() {
   ! restricts_nodes "$manifests" || return 0
   if [ "${ADOPTED:-no}" = yes ]; then refuse_without_node_restriction "$manifests"; fi
+  if is_ca_external; then stand_in_for_super_admin; fi
   complete_configuration
   render_manifests
   refuse_without_node_restriction "$wanted_manifests"
@@ -24,8 +25,7 @@ require_node_restriction() {
 
 # No `maintain` follows the first success of this step. Masters that join read the settings from the cluster.
 correct_new_cluster() (
-  trap 'start_stopped_kubelet; remove_stand_in' EXIT
-  if is_ca_external; then stand_in_for_super_admin; fi
+  trap start_stopped_kubelet EXIT
   tell_cluster
   change_control_plane "$(changed_manifests)" no
   wait_for_api_server "$(step_kubeconfig)"
@@ -39,7 +39,7 @@ refuse_former_administrator() {
     || die "pki.administrator is ${wanted##*-}, but was ${present##*-}: a revoked kubeconfig would be valid again" "set it to ${present##*-} or more"
 }
 
-trap 'rm -f "$rules" && remove_identity' EXIT
+trap 'rm -f "$rules" && remove_stand_in && remove_identity' EXIT
 receive_files
 wait_for_api_server "$(step_kubeconfig)"
 administrators=$(kube --request-timeout=30s get clusterrolebinding kubeadm-ha:administrators --ignore-not-found --output 'jsonpath={.subjects[0].name}') \

@@ -30,7 +30,10 @@ is_reboot_due() { [ "$REBOOT" = always ] || reboot_reasons >/dev/null; }
 refuse_unfit_node() {
   [ "$ROLE" != load-balancer ] || return 0
   ! upgrade_begun || die "this node's upgrade to Kubernetes $(begun_version) has not finished" "run 'pulumi up' without --target"
-  refuse_red "$(check_next_boot red red)"
+  local found
+  found=$(check_next_boot red red) || true
+  refuse_red "$found"
+  say_findings "$found"
 }
 
 # The marker of an unfinished turn knows whether the user has cordoned the node.

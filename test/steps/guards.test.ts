@@ -9,7 +9,9 @@ describe("prepare: what check would find", () => {
     it("is printed for a host that will join, and not for a node", async () => {
         const cluster = await oneMaster();
         cluster.shell("w1", "mkdir -p /etc/cni/net.d && touch /etc/cni/net.d/10-calico.conflist");
-        assert.match(await cluster.run(...onStacked("w1", "prepare")), /^yellow\t.*10-calico.conflist\t/m);
+        const said = await cluster.run(...onStacked("w1", "prepare"));
+        assert.match(said, /^yellow\t.*10-calico.conflist\t/m);
+        assert.match(said, /^w1: warning: .*10-calico.conflist/m);
         assert.equal((await cluster.attempt(...onStacked("m1", "prepare"))).stdout, "");
     });
 
@@ -79,5 +81,15 @@ describe("an API server without NodeRestriction", () => {
             /would run without the admission/,
         );
         assert.equal(plugins(cluster), undefined);
+    });
+
+    it("is not rolled out by an upgrade", async () => {
+        const cluster = await granted();
+        const upgraded = stepsOf(stacked({ version: versions.new }));
+        await cluster.run(...upgraded("m1", "prepare", "stage"));
+        // The stand-in for kubeadm reads no patches, but finds the argument anywhere in its configuration.
+        cluster.shell("m1", "sed -i '2a # enable-admission-plugins value: Priority' /etc/kubeadm-ha/kubeadm.yaml");
+        assert.match((await cluster.attempt(...upgraded("m1", "maintain"))).stderr, /would run without the admission/);
+        assert.deepEqual([plugins(cluster), cluster.cordons], [undefined, []]);
     });
 });

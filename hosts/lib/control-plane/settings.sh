@@ -46,7 +46,6 @@ follow_settings() {
   if [ "${ADOPTED:-no}" != yes ]; then
     complete_configuration
     render_manifests
-    if restricts_nodes "$manifests"; then refuse_without_node_restriction "$wanted_manifests"; fi
     changed=$(changed_manifests)
     if control_plane_files_differ; then changed+="${changed:+$'\n'}files"; fi
     follow_names
@@ -93,10 +92,11 @@ keep_newer_etcd() {
   use_etcd "$(image_in "$manifests/etcd.yaml" | sed -n 's/.*\/etcd://p')"
 }
 
-# render CONFIGURATION PHASE…: writes the manifests that kubeadm would write.
+# render CONFIGURATION PHASE…: writes the manifests that kubeadm would write. Refuses those that would lose NodeRestriction.
 render() {
   mkdir -p "$wanted_manifests"
   KUBEADM_INIT_DRYRUN_DIR=$wanted_manifests kubeadm_phase "$1" "${@:2}" --dry-run
+  if restricts_nodes "$manifests"; then refuse_without_node_restriction "$wanted_manifests"; fi
 }
 
 # Prints the names of the static pods that change, one per line.

@@ -20,9 +20,9 @@ refuse_red() {
 }
 
 say_findings() {
-  local message advice
-  while IFS=$'\t' read -r _ message advice; do
-    [ -z "$message" ] || say "warning: $message; $advice"
+  local color message advice
+  while IFS=$'\t' read -r color message advice; do
+    [[ $color != red && $color != yellow ]] || say "warning: $message; $advice"
   done <<<"$1"
 }
 

@@ -21,7 +21,8 @@ refuse_unfit_host() {
   local found
   found=$(check_system && check_boot && { ! is_new_host || check_new_host; }) || true
   refuse_red "$found"
-  if is_new_host; then echo "$found"; else say_findings "$found"; fi
+  say_findings "$found"
+  if is_new_host; then echo "$found"; fi
 }
 
 is_new_host() { [ ! -e "$attempt_marker" ] && ! has_joined && ! is_member_by_hand; }

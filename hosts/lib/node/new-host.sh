@@ -16,15 +16,16 @@ readonly lib_new_host=1
 
 # report_new_host CHECK: prints its findings, and those that a host of any role can have. A failing check does not end the step.
 report_new_host() {
-  local of_sudo
-  of_sudo=$(check_sudo_log </dev/null)
-  say_findings "$of_sudo" # at once, because the next step gets keys
-  (
-    echo "$of_sudo"
+  local found
+  found=$(
+    exec </dev/null 2>>"$STEP_LOG"
+    check_sudo_log
     "$1"
     check_names
     tell_time
-  ) </dev/null 2>>"$STEP_LOG" || true
+  ) || true
+  say_findings "$found" # at once: the program reads stdout only if the step succeeds, and the next step gets keys
+  echo "$found"
 }
 
 check_joining_host() {
@@ -50,7 +51,7 @@ check_leftovers() {
   local file files links
   files=$(files_in /etc/cni/net.d | paste -sd ' ')
   [ -z "$files" ] || finding yellow "there are networks of another container engine: $files" \
-    "pods get the network whose file name sorts first${CNI_FILE:+, and that of the add-on is $CNI_FILE}; remove the files before the add-on's if nothing needs them"
+    "pods get the network whose file name sorts first${CNI_FILE:+, and that of the add-on is $CNI_FILE}; remove these files if nothing needs them"
   links=$(find /sys/class/net -mindepth 1 -printf '%f\n' | { grep -xf <(printf '%s\n' "${addon_links[@]}" 'cali.*') || true; } | paste -sd ' ')
   [ -z "$links" ] || finding yellow "there are network interfaces of a former cluster: $links" "restart the host"
   for file in /etc/default/kubelet /etc/sysconfig/kubelet; do
