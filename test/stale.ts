@@ -3,7 +3,7 @@ import { staleTests } from "./longTests";
 
 new Command("npm run test:stale --")
     .description(
-        "Lists the cluster tests that have no result, have failed, or whose code has changed since they last ran in full.",
+        "Lists the cluster tests that have no result, have failed, or have run with other product code. Only a release needs them.",
     )
     .parse();
 for (const [name, changed] of staleTests()) {

@@ -6,11 +6,12 @@ import { ensure, pulumiPieces } from "../../toolchain/ensure";
 import { newestVersion } from "../../toolchain/kubernetes/releases";
 import { projectFolder, stateFolder } from "../../toolchain/projectState";
 import { runMain } from "../../toolchain/runMain";
+import { productCode } from "../productCode";
 import { git } from "../support/git";
 import { LabCluster } from "../support/lab/labCluster";
 import { Attempts } from "./attempts";
 import { labLimitOf } from "./labLimits";
-import { conformanceSubjects, outcomeOf, recordRun } from "./record";
+import { outcomeOf, recordRun } from "./record";
 import { type Runner, runAlone, runOnce } from "./schedule";
 import { listCases, provideImages, runCases, suitePiece } from "./suite";
 
@@ -66,7 +67,7 @@ async function main(): Promise<number> {
 /** Returns a digest of the files that the results are about. */
 function codeUnderTest(): string {
     const digest = createHash("sha256");
-    for (const path of git("ls-files", "--", ...conformanceSubjects).split("\n")) {
+    for (const path of git("ls-files", "--", ...productCode, "Pulumi.dev.yaml", "toolchain/kubernetes").split("\n")) {
         digest.update(readFileSync(join(projectFolder, path)));
     }
     return digest.digest("hex").slice(0, 12);

@@ -16,16 +16,6 @@ export interface ConformanceRun {
     notPassed: string[];
 }
 
-/** The code that makes the cluster, the suite and its images. A change there makes the result stale. */
-export const conformanceSubjects = [
-    "components",
-    "config/defaults",
-    "hosts/lib",
-    "hosts/steps",
-    "Pulumi.dev.yaml",
-    "toolchain/kubernetes",
-];
-
 const file = join(projectFolder, "docs", "measurements", "conformance.json");
 
 export function outcomeOf(

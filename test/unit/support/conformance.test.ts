@@ -92,6 +92,14 @@ describe("stale long tests", () => {
         );
     });
 
+    it("include each one that has run with other product code, whichever file differs", () => {
+        const commit = git("hash-object", "-t", "tree", "/dev/null");
+        const stale = staleTests(["verify", "upgrade"].map((name) => ({ ...result, name, commit })));
+        assert.deepEqual(stale.get("verify"), stale.get("upgrade"));
+        assert.ok(["index.ts", "hosts/steps/maintain.sh"].every((file) => stale.get("upgrade").includes(file)));
+        assert.ok(!stale.get("upgrade").some((file) => /^test\/|\.md$/.test(file)));
+    });
+
     it("include the conformance cases if one has failed for an unknown reason", () => {
         const run = { commit: "HEAD", date: "", kubernetes: "", cases: 1, repeated: [], notPassed: ["a"] };
         assert.deepEqual(staleTests([], run).get("test:conformance"), ["(failed)"]);
