@@ -86,7 +86,7 @@ tell_not_ready() {
 # that join at the same time wait for one another, but not for one that does not join.
 wait_for_earlier_masters() {
   local name voting=''
-  for name in $(</run/kubeadm-ha/earlier-masters); do within 60 seldom votes "$name" || true; done
+  for name in $(</run/kubeadm-ha/earlier-masters); do within 60 votes "$name" || true; done
 }
 
 # votes NAME: asks etcd only if its last answer, in `voting`, lacks that member. Each question starts a process in a pod.

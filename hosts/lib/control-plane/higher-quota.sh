@@ -33,7 +33,7 @@ restart_with_quota() {
   begin_change manifests
   hand_over_leadership
   put_manifest "$wanted_manifests/etcd.yaml"
-  within 240 seldom steady 5 serves_with_quota "$1" || refuse_quota
+  within 240 steady 5 serves_with_quota "$1" || refuse_quota
   end_change manifests
 }
 

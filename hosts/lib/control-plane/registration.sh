@@ -14,7 +14,7 @@ readonly lib_registration=1
 #         (pkg/volume/csi/csi_plugin.go)
 register_promptly() {
   local restart status=0
-  { within 1200 seldom api_server_ready && run systemctl restart kubelet; } &
+  { within 1200 api_server_ready && run systemctl restart kubelet; } &
   restart=$!
   "$@" || status=$?
   [ "$status" = 0 ] || kill "$restart" 2>/dev/null || true

@@ -23,11 +23,11 @@ end_guard() { [ -z "$guard" ] || { kill "$guard" && wait "$guard"; } 2>/dev/null
 
 # Runs in parallel with a step, and always ends with it. First removes a rule that an earlier run has left.
 guard_api_server() {
-  local ready_at=$SECONDS closed=no
+  local ready_at=$SECONDS asked_at=$SECONDS closed=no
   trap let_in EXIT
   let_in
   while kill -0 $$ 2>/dev/null; do
-    if api_server_ready 10; then # the Service still forwards to one that is only slow
+    if { [ "$closed" = no ] || is_worth_asking; } && api_server_ready 10; then # the Service still forwards to one that is only slow
       if [ "$closed" != no ]; then let_in; fi
       ready_at=$SECONDS closed=no
       sleep 1
@@ -41,6 +41,14 @@ guard_api_server() {
     fi
   done
 }
+
+# The guard looks 20 times a second, and curl is expensive. While the port is closed, once a second is enough.
+is_worth_asking() {
+  [ "$asked_at" != "$SECONDS" ] || api_server_listens || return 1
+  asked_at=$SECONDS
+}
+
+api_server_listens() { true <>/dev/tcp/127.0.0.1/6443; } 2>/dev/null
 
 # A host of external etcd has no API server. Its clients are those of etcd.
 port_of_clients() { if [ "${ROLE:-}" = etcd ]; then echo 2379; else echo 6443; fi; }

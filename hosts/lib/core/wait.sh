@@ -4,18 +4,17 @@
 readonly lib_wait=1
 . "$STEP_LIB/core/say.sh"
 
-# within SECONDS COMMAND…: retries the command until it succeeds; returns 1 if the time is over first.
+# within SECONDS COMMAND…: retries the command until it succeeds; returns 1 if the time is over first. After ten quick tries,
+# the pause grows to a second: the tries take CPU time from the program that they wait for.
 within() {
-  local end=$((SECONDS + $1))
+  local end=$((SECONDS + $1)) failed_tries=0 tenths=2
   shift
   until "$@" >/dev/null 2>&1; do
     [ "$SECONDS" -lt "$end" ] || return 1
-    sleep 0.2
+    if ((++failed_tries > 10 && tenths < 10)); then tenths=$((tenths + 1)); fi
+    sleep "$((tenths / 10)).$((tenths % 10))"
   done
 }
-
-# seldom COMMAND…: makes `within` retry about once a second instead of five times, to save CPU time.
-seldom() { "$@" || { sleep 0.8 && return 1; }; }
 
 # within_or_log SECONDS COMMAND…: like `within`, with a last try that writes the command's errors to the log.
 within_or_log() { within "$@" || "${@:2}" >/dev/null 2>>"$STEP_LOG"; }

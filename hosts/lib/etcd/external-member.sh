@@ -51,7 +51,7 @@ ask_peers() {
 
 # Checks whether the other members have removed this one. etcd then stops for good, and says so in its log.
 # Source: etcd's server, server.go and api/rafthttp/util.go
-is_removed_member() { is_member && within 30 seldom answers_or_is_removed && ! answers_health https://127.0.0.1:2379 && log_says_removed; }
+is_removed_member() { is_member && within 30 answers_or_is_removed && ! answers_health https://127.0.0.1:2379 && log_says_removed; }
 
 answers_or_is_removed() { answers_health https://127.0.0.1:2379 || log_says_removed; }
 

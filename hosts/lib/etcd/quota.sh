@@ -19,7 +19,7 @@ is_full() { [ "$(own_alarm)" = NOSPACE ]; }
 # Waits for an answer instead. Ends the step if there is none, or if it names another alarm.
 is_surely_full() {
   local alarm accepted_alarm=NOSPACE
-  within 60 seldom read_alarm \
+  within 60 read_alarm \
     || die "this host's etcd member does not answer" "see 'npm run status'; start the members that are down, then run 'pulumi up' again"
   refuse_alarm "alarm:$alarm"
   [ -n "$alarm" ]

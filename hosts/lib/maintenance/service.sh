@@ -72,7 +72,7 @@ return_to_service() {
   if has_load_balancer; then wait_for_load_balancer; fi
   if has_node; then
     use_api_server
-    wait_until 300 "the Node is Ready" seldom is_ready_since_boot
+    wait_until 300 "the Node is Ready" is_ready_since_boot
     reopen "$openness_before"
   fi
   if is_patched; then note_round "$begun_generation" patched; fi

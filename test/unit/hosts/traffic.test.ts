@@ -6,6 +6,7 @@ const world = `
     sleep() { second=$((second + 1)) SECONDS=$((SECONDS + 1)); }
     api_server_ready() { [ "\${answers:second:1}" = + ] || { [ "\${answers:second:1}" = s ] && [ "\${1:-2}" -gt 3 ]; }; }
     kill() { [ "$second" -lt "\${#answers}" ]; }
+    api_server_listens() { false; }
     run() { "$@"; }
     nft() {
       case $1 in
@@ -33,6 +34,17 @@ describe("new API connections while a step restarts the API server", () => {
 
     it("are accepted again after an interrupted step", () => {
         assert.deepEqual(guarded("+++", "there"), ["0 open"]);
+    });
+
+    it("are accepted as soon as it is ready, although it is asked only once a second while its port is closed", () => {
+        const script = `rule=gone second=0 tick=0; ${world}
+            unset SECONDS; SECONDS=0
+            sleep() { tick=$((tick + 1)); SECONDS=$((tick / 20)) second=$tick; }
+            kill() { [ "$tick" -lt 220 ]; }
+            api_server_listens() { [ "$tick" -ge 207 ]; }
+            api_server_ready() { [ "$rule" = gone ] || echo asked; api_server_listens; }
+            (guard_api_server)`;
+        assert.match(host.run(["control-plane/traffic"], script).stdout, /^120 closed\n(asked\n){6}207 open\n$/);
     });
 
     /**

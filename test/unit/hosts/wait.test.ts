@@ -44,4 +44,9 @@ describe("a step that waits in vain", () => {
         );
         assert.match(log, /must be logged in to the server\n.* fails: the API server at /);
     });
+
+    it("tries quickly at first, and then once a second", () => {
+        const script = 'sleep() { echo "$1" >>"$STEP_LOG"; SECONDS=$((SECONDS + 60)); }; within 1200 false';
+        assert.match(logOf("core/wait", script), /^(0\.2\n){10}0\.3\n(0\.\d\n){6}(1\.0\n){3}$/);
+    });
 });
