@@ -2,7 +2,7 @@ import { type SpawnSyncReturns, spawn } from "node:child_process";
 import { endOrphans, startedFor } from "../cli/stack/orphans";
 import { pulumiSync } from "../cli/stack/pulumiSync";
 import { projectFolder } from "./projectState";
-import { withTemporaryFolder } from "./temporaryFolder";
+import { keepCompileCache, withTemporaryFolder } from "./temporaryFolder";
 
 /** The stack of the lab. */
 export const devStack = "dev";
@@ -69,6 +69,7 @@ export function runPulumi(args: string[], environment: NodeJS.ProcessEnv): Promi
         new Promise<number>((resolve, reject) => {
             const leaveToPulumi = () => {};
             process.on("SIGINT", leaveToPulumi);
+            keepCompileCache(TMPDIR);
             const env = { ...environment, TMPDIR, [startedFor]: projectFolder };
             const child = spawn("pulumi", args, { cwd: projectFolder, env, stdio: "inherit" });
             process.on("SIGTERM", () => child.kill("SIGTERM"));

@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
@@ -22,6 +22,13 @@ export async function withTemporaryFolder<T>(use: (folder: string) => Promise<T>
     } finally {
         rmSync(folder, { recursive: true, force: true });
     }
+}
+
+/** tsx keeps compiled files in TMPDIR. With this, a program whose TMPDIR is a new folder uses those of earlier runs. */
+export function keepCompileCache(folder: string, parent = tmpdir()): void {
+    const name = `tsx-${process.geteuid?.()}`;
+    mkdirSync(join(parent, name), { recursive: true });
+    symlinkSync(join(parent, name), join(folder, name));
 }
 
 function isAlive(pid: number): boolean {

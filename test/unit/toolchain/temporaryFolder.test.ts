@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { withTemporaryFolder } from "../../../toolchain/temporaryFolder";
+import { keepCompileCache, withTemporaryFolder } from "../../../toolchain/temporaryFolder";
 
 describe("temporary folder", () => {
     let parent: string;
@@ -33,5 +33,16 @@ describe("temporary folder", () => {
         }
         await withTemporaryFolder(async () => {}, parent);
         assert.deepEqual([left, used, other].map(existsSync), [false, true, true]);
+    });
+
+    it("can leave what tsx has compiled for the next run", async () => {
+        await withTemporaryFolder(async (TMPDIR) => {
+            keepCompileCache(TMPDIR, parent);
+            spawnSync(process.execPath, ["--require=tsx/cjs", require.resolve("../../../toolchain/duration")], {
+                env: { TMPDIR },
+            });
+        }, parent);
+        const [cache, ...others] = readdirSync(parent);
+        assert.deepEqual([readdirSync(join(parent, cache)).length, others], [1, []]);
     });
 });
