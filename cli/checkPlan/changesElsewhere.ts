@@ -6,7 +6,10 @@ import type { Plan, PlannedResource } from "./plan";
 import { phaseOf } from "./rotation";
 
 /** What happens to a host although its own resources do not show it: keys are secrets, and some steps are in other parts. */
-export type ChangesElsewhere = Record<"rotation" | "renewal" | "encryption" | "adoption" | "etcdMembers", boolean>;
+export type ChangesElsewhere = Record<
+    "rotation" | "renewal" | "encryption" | "init" | "adoption" | "etcdMembers",
+    boolean
+>;
 
 /** @param node CLUSTER-HOST */
 export function changesElsewhere(node: string, parts: Part[], { summaries }: Plan): ChangesElsewhere {
@@ -23,6 +26,7 @@ export function changesElsewhere(node: string, parts: Part[], { summaries }: Pla
         rotation: phaseOf({ resources: pki }) !== undefined,
         renewal: pki.some((one) => isRenewalClock(one) && !isKept(one)),
         encryption: resourcesOf(clusterType).some((one) => one.name.endsWith("-encryption") && runsAnotherCommand(one)),
+        init: summaries.some(({ cluster, text }) => node === `${cluster}-${/(\S+) runs kubeadm init/.exec(text)?.[1]}`),
         adoption: own(adoptionType, "inspect")?.operation === "create",
         etcdMembers: Boolean(own(externalEtcdType, "etcd-endpoints")?.changed.length),
     };

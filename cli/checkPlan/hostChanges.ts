@@ -10,8 +10,7 @@ const removedEarlier = "was removed earlier: only its state is deleted, and noth
 const firstSteps: Kind[] = ["host", "prepare", "install-load-balancer"];
 
 /** What a plan does to a host. Each phrase continues the host's name. */
-export function hostChanges(planned: Part, elsewhere: ChangesElsewhere, lacksLogin: boolean): string[] {
-    const part = lacksLogin ? withoutLoginUpdates(planned, elsewhere) : planned;
+export function hostChanges(part: Part, elsewhere: ChangesElsewhere): string[] {
     const fate = part.type === loadBalancerType ? fateOfLoadBalancer(part) : fateOfNode(part, elsewhere);
     const drains = [
         has(part, "create", "containerd") && "is drained and gets a new containerd, if it has version 1",
@@ -38,18 +37,9 @@ export function hostChanges(planned: Part, elsewhere: ChangesElsewhere, lacksLog
     return changes.length > 0 ? changes : [smallChange(part, elsewhere)];
 }
 
-function withoutLoginUpdates(part: Part, elsewhere: ChangesElsewhere): Part {
-    const getKeys =
-        elsewhere.rotation || elsewhere.renewal || elsewhere.encryption ? ofKinds(part, ["node", "maintain-etcd"]) : [];
-    const resources = part.resources.filter(
-        (one) => one.operation !== "update" || one.hasNewInput || getKeys.includes(one),
-    );
-    return { ...part, resources };
-}
-
-function fateOfNode(part: Part, { adoption }: ChangesElsewhere): string | undefined {
+function fateOfNode(part: Part, { adoption, init }: ChangesElsewhere): string | undefined {
     const phrases: Record<NodeFate, string | undefined> = {
-        joins: adoption ? "is adopted" : "joins the cluster",
+        joins: adoption ? "is adopted" : init && part.type === masterType ? "runs kubeadm init" : "joins the cluster",
         leaves: `leaves the cluster: it is ${ofKinds(part, ["node", "leave"]).length > 0 ? "drained, then " : ""}wiped`,
         "is lost": "is marked lost: another host removes it from the cluster, and nothing runs on it",
         "was removed": removedEarlier,
@@ -87,7 +77,7 @@ function changeOfNode(part: Part, elsewhere: ChangesElsewhere): string {
         return `gets ${[...keys, ...(hasSettings ? ["new settings"] : [])].join(" and ")}, and ${restarts} (rolling update)`;
     }
     return hasSettings
-        ? `gets new settings, and ${restarts}${isMaster ? ", kubelet" : ""} or containerd if they are affected (rolling update)`
+        ? `gets new settings, and may restart ${isMaster ? "its control plane, " : ""}kubelet and containerd (rolling update)`
         : "is compared with the configuration, and restarts only what differs";
 }
 

@@ -1,10 +1,11 @@
 import { clusterType, foundingType, loadBalancerType, pkiType } from "../../components/pulumi/clusterTypes";
 import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
+import { stepTypes } from "../../components/pulumi/pluginTypes";
 import { changesElsewhere } from "./changesElsewhere";
 import { hostChanges } from "./hostChanges";
 import { isKept } from "./nodeFate";
 import { operations } from "./operations";
-import { isRenewalClock, type Part } from "./part";
+import { isRenewalClock, ofKinds, type Part } from "./part";
 import type { Plan } from "./plan";
 import { phaseOf } from "./rotation";
 
@@ -21,24 +22,45 @@ const roles: Record<string, string> = {
  */
 export function planInWords(plan: Plan, parts: Part[], namesResources = false): string {
     const { stack, counts, summaries, lacksLogin } = plan;
-    const lines = parts.flatMap((part) => [
-        part.node
-            ? `- **${part.node}** (${roles[part.type ?? ""]}) ${hostChanges(part, changesElsewhere(part.node, parts, plan), lacksLogin).join("; ")}`
-            : `- **${otherTitle(part.type)}**${otherChange(part)}: ${counted(countsOf(part)).join(", ")}`,
-        ...(namesResources ? [`  - ${operations(part)}`] : []),
-    ]);
+    const lines = (lacksLogin ? parts.flatMap((part) => withoutLoginUpdates(part, parts, plan)) : parts).flatMap(
+        (part) => [
+            part.node
+                ? `- **${part.node}** (${roles[part.type ?? ""]}) ${hostChanges(part, changesElsewhere(part.node, parts, plan)).join("; ")}`
+                : `- **${otherTitle(part.type)}**${otherChange(part)}: ${counted(countsOf(part)).join(", ")}`,
+            ...(namesResources ? [`  - ${operations(part)}`] : []),
+        ],
+    );
     const paragraphs = [
         `### Plan of ${stack}`,
         ...summaries.map(({ cluster, text }) => (summaries.length > 1 ? `**${cluster}**: ${text}` : text)).sort(),
-        lines.join("\n") || "Nothing changes.",
+        lines.join("\n") || `Nothing changes${lacksLogin && counts.update ? ", as far as this preview can see" : ""}.`,
+        ...(summaries.some(({ text }) => text.includes(" with 1 master ")) &&
+        lines.some((line) => /restarts? its /.test(line))
+            ? ["A cluster with one master has no API while that restarts."]
+            : []),
         `Resources: ${[...counted(counts), `${counts.same ?? 0} unchanged`].join(", ")}`,
         ...(lacksLogin && counts.update
             ? [
-                  "This preview lacked a file for the login. So it counts unchanged steps as updates, and a new login or SSH address does not show (docs/ci.md).",
+                  "This preview lacked the login key or known_hosts. So it counts unchanged steps as updates, and a new login or SSH address does not show (docs/ci.md).",
               ]
             : []),
     ];
     return `${paragraphs.join("\n\n")}\n`;
+}
+
+/** Leaves out the steps that may get only another connection, and a part that has no others. */
+function withoutLoginUpdates(part: Part, parts: Part[], plan: Plan): Part[] {
+    const { rotation, renewal, encryption, etcdMembers } = changesElsewhere(part.node ?? "", parts, plan);
+    const getKeys = rotation || renewal || encryption ? ofKinds(part, ["node", "maintain-etcd"]) : [];
+    const resources = part.resources.filter(
+        (one) =>
+            one.operation !== "update" ||
+            !part.type ||
+            !one.types.some((type) => stepTypes.includes(type)) ||
+            one.hasNewInput ||
+            getKeys.includes(one),
+    );
+    return resources.length > 0 || part.component || etcdMembers ? [{ ...part, resources }] : [];
 }
 
 function countsOf({ component, resources }: Part): Plan["counts"] {

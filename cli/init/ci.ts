@@ -31,7 +31,7 @@ export function ciSetUp(system: CiSystem, stack: string, backend: Pick<Backend, 
     const present = textOf(file);
     const needed = variables.map((variable) => `the ${isSecret(variable) ? "secret" : "variable"} ${variable}`);
     const advice = [
-        (present ?? text) !== text && `${file} exists, and stays as it is. To get a new one, delete it first.`,
+        present !== undefined && `${file} exists, and stays as it is. To get a new one, delete it first.`,
         needsInclude && !pipeline.includes(path) && `Add this to .gitlab-ci.yml: include: [{ local: ${path} }]`,
         `In the settings of your repository, give ${file} ${needed.join(" and ")} (docs/ci.md).`,
         backend.url.startsWith("file:") &&

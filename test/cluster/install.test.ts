@@ -82,7 +82,7 @@ describe("the README's way @long", function () {
             const said = project.runWorkflow(system);
             assert.match(said, /with 3 masters and 2 workers\. w2 joins\.\n\n- /);
             assert.match(said, /prod-w2\*\* \(worker\) joins the cluster$/m);
-            assert.equal(said.match(/\) keeps running as it is$/gm)?.length, 5, said);
+            assert.deepEqual(said.match(/(?<=^- \*\*)[^*]+/gm), ["prod-lb", "prod-w2"]);
         }
     });
 

@@ -51,7 +51,6 @@ describe("init --ci", () => {
         it(`${system}: keeps a workflow that exists`, () => {
             const { files, file, text } = setUp(system);
             writeAll(files, () => {});
-            assert.doesNotMatch(setUp(system).advice, /exists/);
             writeFileSync(file, `${text}# edited\n`);
             assert.equal(setUp(system).files.size, 0);
             assert.match(setUp(system).advice, /exists, and stays as it is/);
