@@ -22,30 +22,30 @@ const roles: Record<string, string> = {
  */
 export function planInWords(plan: Plan, parts: Part[], namesResources = false): string {
     const { stack, counts, summaries, lacksLogin } = plan;
-    const lines = (lacksLogin ? parts.flatMap((part) => withoutLoginUpdates(part, parts, plan)) : parts).flatMap(
-        (part) => [
-            part.node
-                ? `- **${part.node}** (${roles[part.type ?? ""]}) ${hostChanges(part, changesElsewhere(part.node, parts, plan)).join("; ")}`
-                : `- **${otherTitle(part.type)}**${otherChange(part)}: ${counted(countsOf(part)).join(", ")}`,
-            ...(namesResources ? [`  - ${operations(part)}`] : []),
-        ],
-    );
+    const hidesUpdates = lacksLogin && counts.update > 0;
+    const shown = hidesUpdates ? parts.flatMap((part) => withoutLoginUpdates(part, parts, plan)) : parts;
+    const list = shown
+        .map((part) => `- ${lineOf(part, parts, plan)}${namesResources ? `\n  - ${operations(part)}` : ""}`)
+        .join("\n");
+    const hasOutage = summaries.some(({ text }) => text.includes(" with 1 master ")) && /restarts? its /.test(list);
     const paragraphs = [
         `### Plan of ${stack}`,
         ...summaries.map(({ cluster, text }) => (summaries.length > 1 ? `**${cluster}**: ${text}` : text)).sort(),
-        lines.join("\n") || `Nothing changes${lacksLogin && counts.update ? ", as far as this preview can see" : ""}.`,
-        ...(summaries.some(({ text }) => text.includes(" with 1 master ")) &&
-        lines.some((line) => /restarts? its /.test(line))
-            ? ["A cluster with one master has no API while that restarts."]
-            : []),
+        list || (hidesUpdates ? "Nothing changes, as far as this preview can see." : "Nothing changes."),
+        hasOutage && "A cluster with one master has no API while that restarts.",
         `Resources: ${[...counted(counts), `${counts.same ?? 0} unchanged`].join(", ")}`,
-        ...(lacksLogin && counts.update
-            ? [
-                  "This preview lacked the login key or known_hosts. So it counts unchanged steps as updates, and a new login or SSH address does not show (docs/ci.md).",
-              ]
-            : []),
+        hidesUpdates &&
+            "This preview lacked the login key or known_hosts. So it counts unchanged steps as updates, and a new login or SSH address does not show (docs/ci.md).",
     ];
-    return `${paragraphs.join("\n\n")}\n`;
+    return `${paragraphs.filter(Boolean).join("\n\n")}\n`;
+}
+
+function lineOf(part: Part, parts: Part[], plan: Plan): string {
+    if (!part.node) {
+        return `**${otherTitle(part.type)}**${otherChange(part)}: ${counted(countsOf(part)).join(", ")}`;
+    }
+    const changes = hostChanges(part, changesElsewhere(part.node, parts, plan));
+    return `**${part.node}** (${roles[part.type ?? ""]}) ${changes.join("; ")}`;
 }
 
 /** Leaves out the steps that may get only another connection, and a part that has no others. */
