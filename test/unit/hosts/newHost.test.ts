@@ -7,7 +7,7 @@ import { planCluster } from "../../../config/clusterPlan";
 import { smallCluster } from "../../support/configs/examples";
 import { HostFolder } from "../../support/hostFolder";
 
-// The formats are those of iproute2 6.1, iptables 1.8.9, nftables 1.0.6 and sudo 1.9.13. test/cluster/install.test.ts runs these programs.
+// The formats are those of Debian 12's ip, iptables, nft and sudo. test/cluster/install.test.ts has a real host with such findings.
 describe("warnings about a new host", () => {
     let host: HostFolder;
     beforeEach(() => {
