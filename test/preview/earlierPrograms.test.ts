@@ -61,7 +61,7 @@ function configure(stack: TestStack): void {
 
 /** Installs the present npm package. It is compiled in the stack's copy, because other tests use the project's dist. */
 function install({ folder, programFolder }: TestStack): void {
-    for (const part of ["cli", "lab", "toolchain"]) {
+    for (const part of ["cli", "examples/ci", "lab", "toolchain"]) {
         cpSync(join(projectFolder, part), join(folder, part), { recursive: true });
     }
     const npm = (...args: string[]): string => execFileSync("npm", args, { cwd: folder, encoding: "utf8" }).trim();

@@ -304,7 +304,7 @@ describe("init", function () {
 
     it("writes only a stack file and known_hosts beside the program of a clone", async () => {
         rmSync(join(folder, "node_modules"), { recursive: true });
-        for (const file of ["Pulumi.yaml", "package.json", "index.ts"]) {
+        for (const file of [".gitignore", "Pulumi.yaml", "package.json", "index.ts"]) {
             writeFileSync(join(folder, file), readFileSync(join(projectFolder, file)));
         }
         symlinkSync(join(projectFolder, "package"), join(folder, "package"));
