@@ -205,9 +205,9 @@ describe("lab", function () {
         const { getuid, platform } = process;
         try {
             process.getuid = () => 1000;
-            await assert.rejects(lab.up(["m1"]), /A lab needs root: .* List your own hosts in a stack file instead/s);
+            await assert.rejects(lab.up(["m1"]), /A lab needs root: .* 'npm run preview' .* your own hosts/s);
             Object.defineProperty(process, "platform", { value: "darwin" });
-            await assert.rejects(lab.up(["m1"]), /A lab needs Linux, and this is darwin\.\n.* List your own hosts/);
+            await assert.rejects(lab.up(["m1"]), /A lab needs Linux, and this is darwin\.\n.* your own hosts/);
         } finally {
             process.getuid = getuid;
             Object.defineProperty(process, "platform", { value: platform });
