@@ -51,7 +51,6 @@ const integration: Part[] = [
         tools: ["age", "shellcheck", ...aptTools],
         pieces: [...pulumiPieces, "bundle"],
     },
-    mocha("steps", stepTests, { env: { STEP_POINTS: "all" } }),
     { ...mocha("plan", inParallel("test/plan/*.test.ts")), ...withEngine },
     { ...mocha("preview", inParallel("test/preview/*.test.ts")), ...withEngine },
     { ...mocha("mistakes", ["test/mistakes/*.test.ts"]), ...withEngine },
@@ -60,6 +59,8 @@ const integration: Part[] = [
     { ...mocha("lab", ["test/lab/*.test.ts"]), ...withLab },
     { ...mocha("cluster", withoutLong("cluster")), ...withLab },
     { ...mocha("external-etcd", withoutLong("packages")), ...withLab },
+    // npm test runs the same tests with a sample of the points.
+    ifTimeRemains(20, mocha("steps", stepTests, { env: { STEP_POINTS: "all" } })),
 ];
 
 const previousBundle = `bundle@${earlierBundles[0].version}`;
@@ -136,6 +137,22 @@ export async function provideFor(parts: Part[]): Promise<void> {
         );
     }
     await ensure(...new Set(parts.flatMap(({ pieces = [] }) => pieces)));
+}
+
+/** Skips a stage that might not end before TESTS_DEADLINE, in seconds since 1970. Only .ci/run sets that. */
+function ifTimeRemains(minutes: number, { title, run }: Stage): Stage {
+    return {
+        title,
+        run: async () => {
+            if (Date.now() / 1000 + minutes * 60 > Number(process.env.TESTS_DEADLINE)) {
+                console.log(
+                    `Skipped, because less than ${minutes} minutes are left. Run: npm run test:integration -- ${title}`,
+                );
+                return { passed: 0, failed: 0, skipped: 1 };
+            }
+            return run();
+        },
+    };
 }
 
 /** @param program called only when the stage runs, because the program may have to be built first */
