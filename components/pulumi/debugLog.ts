@@ -1,23 +1,40 @@
 import log = require("@pulumi/pulumi/log");
 
-type Debug = typeof log.debug;
+type Log = Pick<typeof log, "debug">;
 
-let guarded = false;
+const guarded = new WeakSet<Log>();
 
 /**
- * Keeps secrets out of the output of `--debug` and `-v`. The SDK writes the engine's answers to its debug log. They
- * contain the outputs of every resource and of the stack, private keys among them. Names, types and errors stay in the
- * log.
+ * Keeps secrets out of the output of `--debug` and `-v`. Some versions of the SDK write the engine's answers to their debug
+ * log. They contain the outputs of every resource and of the stack, private keys among them. Names, types and errors stay in
+ * the log.
  */
 export function keepSecretsOutOfDebugLog(): void {
-    if (guarded) {
-        return;
+    for (const [folder, copy] of loadedCopies()) {
+        if (guarded.has(copy)) {
+            continue;
+        }
+        guarded.add(copy);
+        const original = copy.debug;
+        const debug: Log["debug"] = (message, ...rest) => original(withoutOutputs(message), ...rest);
+        // The SDK's own modules call it through the module's exports.
+        if (typeof original !== "function" || !Reflect.set(copy, "debug", debug)) {
+            log.warn(
+                `The output of --debug may show private keys, because kubeadm-ha cannot filter the log of ${folder}. ` +
+                    "Do not share that output, or install the version of @pulumi/pulumi that kubeadm-ha's package.json names.",
+            );
+        }
     }
-    guarded = true;
-    const original: Debug = log.debug;
-    const debug: Debug = (message, ...rest) => original(withoutOutputs(message), ...rest);
-    // The SDK's own modules call it through the module's exports.
-    Object.assign(log, { debug });
+}
+
+/** If a project has another version of the SDK than ours, npm installs both, and @pulumi/tls may use either. */
+function loadedCopies(): [folder: string, copy: Log][] {
+    const copies = Object.entries(require.cache).flatMap(([file, loaded]): [string, Log][] => {
+        const folder = /^(.*@pulumi[/\\]pulumi)[/\\]log[/\\]index\.js$/.exec(file)?.[1];
+        return folder && loaded ? [[folder, loaded.exports]] : [];
+    });
+    // In a bundle, ours is not a file.
+    return [...copies, ["@pulumi/pulumi", log]];
 }
 
 /** Removes what follows "resp:" in "RegisterResource RPC finished: NAME; err: ERROR, resp: …". */

@@ -31,7 +31,11 @@ for (const runner of ["command", "plugin"] as const) {
         after(() => cluster?.remove());
 
         it("are neither in the output of a run nor in any file of the backend", () => {
-            assertUnmarked(cluster.stack.upOrThrow("--diff").output);
+            cluster.stack.variables.PULUMI_SKIP_CHECKPOINTS = "false";
+            const { output } = cluster.stack.upOrThrow("--diff", "--debug");
+            assert.match(output, /debug: Registering resource/);
+            assert.doesNotMatch(output, /PRIVATE KEY/);
+            assertUnmarked(output);
             for (const file of cluster.stack.stateFiles()) {
                 assertUnmarked(readFileSync(file, "utf8"));
             }
