@@ -18,7 +18,7 @@ const withOption = (option, urns) => urns.flatMap((urn) => [option, urn]);
 describe(`mistakes in Pulumi commands, with the engine, the hosts' guards and runner: ${runner}`, function () {
     this.timeout(each ? 0 : 600_000);
 
-    const saved = ["state", "guarded", "index.ts", "Pulumi.yaml", "Pulumi.slip.yaml"];
+    const saved = ["state", "guarded", "Pulumi.yaml", "Pulumi.slip.yaml"];
     let cluster: StandInCluster;
     let hosts = [];
     let urns: string[];
@@ -137,9 +137,9 @@ describe(`mistakes in Pulumi commands, with the engine, the hosts' guards and ru
     });
 
     it("refuses a component that is renamed without an alias, until that is undone", () => {
-        edit("index.ts", "String(clusterName)", '"renamed"');
+        nameComponent("renamed");
         twice(() => fails(/renamed the component or the project/, "up"));
-        edit("index.ts", '"renamed"', "String(clusterName)");
+        nameComponent("slip");
         succeeds("up");
         assertNothingUndone();
     });
@@ -267,6 +267,13 @@ describe(`mistakes in Pulumi commands, with the engine, the hosts' guards and ru
     function twice(act) {
         act();
         act();
+    }
+
+    /** The program takes the name from the stack's output. */
+    function nameComponent(name) {
+        const state = JSON.parse(cluster.stack.export());
+        state.deployment.resources.find(({ type }) => type === "pulumi:pulumi:Stack").outputs.clusterName = name;
+        cluster.stack.import(JSON.stringify(state));
     }
 
     function edit(name, from, to) {

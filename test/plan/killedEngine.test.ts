@@ -13,7 +13,8 @@ describe("recovery from a killed engine", function () {
     let cluster: StandInCluster;
     let engine: ChildProcess;
     before(async () => {
-        cluster = await StandInCluster.start("killed");
+        cluster = await StandInCluster.start("killed", ".");
+        cluster.stack.variables.PULUMI_SKIP_CHECKPOINTS = "false";
         cluster.configure(cluster.config({}, ["m1"], []));
         cluster.hosts.freeze();
         await new Promise<void>((resolve) => {

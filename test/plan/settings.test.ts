@@ -9,7 +9,7 @@ describe("planned changes for new settings", function () {
 
     let cluster: StandInCluster;
     before(async () => {
-        cluster = await StandInCluster.start("plan");
+        cluster = await StandInCluster.start("plan", ".");
         cluster.configure(cluster.config());
         cluster.stack.upOrThrow();
     });

@@ -9,7 +9,7 @@ describe("inline program of the Automation API, without 'runner'", function () {
 
     let cluster: StandInCluster;
     before(async () => {
-        cluster = await StandInCluster.start("inline");
+        cluster = await StandInCluster.start("inline", ".");
     });
     after(() => cluster?.remove());
 

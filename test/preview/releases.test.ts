@@ -25,7 +25,7 @@ for (const version of releases) {
 
         let cluster: StandInCluster;
         before(async () => {
-            cluster = await stackOfRelease(version);
+            cluster = await stackOfRelease(version, version === "05c9130" ? "." : undefined);
         });
         after(() => cluster?.remove());
 

@@ -25,7 +25,7 @@ for (const runner of ["command", "plugin"]) {
         const file = (name) => join(cluster.stack.folder, name);
 
         before(async () => {
-            cluster = await StandInCluster.start("c");
+            cluster = await StandInCluster.start("c", ".");
             const [lb, m1, m2, w1, w2] = guardedHosts(
                 file("guarded"),
                 [10, 11, 12, 21, 22].map((number) => `127.0.0.${number}`),

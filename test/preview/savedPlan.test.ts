@@ -32,7 +32,9 @@ for (const runner of ["command", "plugin"] as const) {
             const file = join(cluster.stack.folder, "plan.json");
             cluster.stack.planFile("--save-plan", file, ...options);
             if (runner === "command") {
-                execFileSync("node", ["examples/saved-plan/unpin-stdin.js", file], { cwd: cluster.stack.folder });
+                execFileSync("node", ["node_modules/kubeadm-ha/examples/saved-plan/unpin-stdin.js", file], {
+                    cwd: cluster.stack.folder,
+                });
             }
             cluster.stack.upOrThrow("--plan", file, ...options);
         }

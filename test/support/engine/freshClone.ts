@@ -20,10 +20,15 @@ export class FreshClone {
     readonly folder: string = mkdtempSync(join(tmpdir(), "kubeadm-ha-clone-"));
     readonly url: string = `git+file://${this.folder}`;
 
-    constructor() {
-        const files = runIn(projectFolder, "git", "ls-files", "--cached", "--others", "--exclude-standard");
-        for (const file of files.split("\n").filter((file) => existsSync(join(projectFolder, file)))) {
-            cpSync(join(projectFolder, file), join(this.folder, file), { verbatimSymlinks: true });
+    /** @param commit gives the files of this commit instead */
+    constructor(commit?: string) {
+        if (commit) {
+            runIn(projectFolder, "sh", "-c", 'git archive "$0" | tar -xC "$1"', commit, this.folder);
+        } else {
+            const files = runIn(projectFolder, "git", "ls-files", "--cached", "--others", "--exclude-standard");
+            for (const file of files.split("\n").filter((file) => existsSync(join(projectFolder, file)))) {
+                cpSync(join(projectFolder, file), join(this.folder, file), { verbatimSymlinks: true });
+            }
         }
         const settings = ["user.name=Test", "user.email=test@example.com", "commit.gpgSign=false"];
         runIn(this.folder, "git", "init");

@@ -48,9 +48,9 @@ export async function recordRelease(version: string): Promise<void> {
 }
 
 /** Stack on running simulated hosts with the state and configuration of that release. */
-export async function stackOfRelease(version: string): Promise<StandInCluster> {
+export async function stackOfRelease(version: string, program?: string): Promise<StandInCluster> {
     const { access, state } = JSON.parse(brotliDecompressSync(readFileSync(fileOf(version))).toString()) as Release;
-    const cluster = await StandInCluster.start(stackName, ".", sshPort);
+    const cluster = await StandInCluster.start(stackName, program, sshPort);
     cluster.configure(cluster.config());
     cluster.stack.import(JSON.stringify(replace(state, access, accessOf(cluster))));
     return cluster;

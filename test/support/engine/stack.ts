@@ -1,17 +1,7 @@
 import { strict as assert } from "node:assert";
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import {
-    cpSync,
-    existsSync,
-    mkdirSync,
-    mkdtempSync,
-    readdirSync,
-    readFileSync,
-    rmSync,
-    symlinkSync,
-    writeFileSync,
-} from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { parse, stringify } from "yaml";
@@ -23,6 +13,7 @@ import type { HostReport } from "../../../components/hostReport/checkReport";
 import type { ClusterConfig } from "../../../config/schema/cluster";
 import { pulumiEnvironment } from "../../../toolchain/locate";
 import { projectFolder } from "../../../toolchain/projectState";
+import { installed, makeProject } from "./projects";
 
 /** Configuration of a stack, as in its file. */
 export interface StackConfig {
@@ -71,27 +62,12 @@ export class TestStack {
     variables: NodeJS.ProcessEnv = {};
     private readonly settings: { backend: string; passphraseFile: string };
 
-    /** @param program folder of the Pulumi program in the project */
+    /** @param program folder of the Pulumi program in a clone, or `installed` */
     constructor(
         public name: string,
-        program = ".",
+        private readonly program = ".",
     ) {
-        this.programFolder = join(this.folder, program);
-        for (const part of [
-            "components",
-            "config",
-            "examples",
-            "hosts",
-            "index.ts",
-            "package",
-            "package.json",
-            "tsconfig.json",
-            "Pulumi.yaml",
-            ...(program === "." ? [] : [program]),
-        ]) {
-            cpSync(join(projectFolder, part), join(this.folder, part), { recursive: true });
-        }
-        symlinkSync(join(projectFolder, "node_modules"), join(this.folder, "node_modules"));
+        this.programFolder = makeProject(this.folder, program);
         mkdirSync(join(this.folder, "state"));
         mkdirSync(join(this.folder, "tmp"));
         writeFileSync(join(this.folder, "passphrase"), this.passphrase);
@@ -126,8 +102,8 @@ export class TestStack {
         writeFileSync(file, stringify({ encryptionsalt, config: settings }, { aliasDuplicateObjects: false }));
     }
 
-    up(): Run {
-        return this.pulumi(["up", ...unattended]);
+    up(...options: string[]): Run {
+        return this.pulumi(["up", ...unattended, ...options]);
     }
 
     /** Starts `pulumi up`. `hear` receives its output from stdout and stderr. */
@@ -247,17 +223,11 @@ export class TestStack {
 
     /** Command line of a script of package.json for this stack. */
     private script(name: string, args: string[]): string[] {
-        const tsx = join(projectFolder, "node_modules", ".bin", "tsx");
-        return [
-            tsx,
-            join(projectFolder, "toolchain", "cli.ts"),
-            name,
-            "--stack",
-            this.name,
-            "--cwd",
-            this.programFolder,
-            ...args,
-        ];
+        const command =
+            this.program === installed
+                ? [join(this.folder, "node_modules/.bin/kubeadm-ha")]
+                : [join(projectFolder, "node_modules/.bin/tsx"), join(projectFolder, "toolchain/cli.ts")];
+        return [...command, name, "--stack", this.name, "--cwd", this.programFolder, ...args];
     }
 
     /** Cleans up after a killed engine, as `npm run pulumi` does before a run. Returns the messages. */
@@ -370,7 +340,7 @@ export class TestStack {
         };
     }
 
-    private pulumiOrThrow(args: string[], input?: string): Run {
+    pulumiOrThrow(args: string[], input?: string): Run {
         const run = this.pulumi(args, input);
         if (run.status !== 0) {
             throw new Error(`pulumi ${args.join(" ")} ended with status ${run.status}:\n${run.output}`);

@@ -1,4 +1,5 @@
 import type { ClusterConfig } from "../../../config/schema/cluster";
+import { addPlugin, installed } from "./projects";
 import { TestStack } from "./stack";
 import { StandInHosts } from "./standInHosts";
 
@@ -9,9 +10,15 @@ export class StandInCluster {
         readonly stack: TestStack,
     ) {}
 
-    /** @param program folder of the Pulumi program in the project */
-    static async start(name: string, program?: string, port?: number): Promise<StandInCluster> {
-        return new StandInCluster(await StandInHosts.start(port), new TestStack(name, program));
+    /** @param program folder of the Pulumi program in a clone. Default: the installed package, with its plugin. */
+    static async start(name: string, program = installed, port?: number): Promise<StandInCluster> {
+        const stack = new TestStack(name, program);
+        if (program === installed) {
+            addPlugin(stack.folder);
+        }
+        // Saving the state after each resource is most of the engine's work, and matters only if the engine is killed.
+        stack.variables.PULUMI_SKIP_CHECKPOINTS = "true";
+        return new StandInCluster(await StandInHosts.start(port), stack);
     }
 
     /** Configuration with masters m1… and workers w1… on loopback addresses. */
