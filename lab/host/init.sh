@@ -146,6 +146,9 @@ become_host() {
   rmdir /.machine
   mount --make-rshared /
   cd /
+  # Go programs sleep for microseconds thousands of times a second. If their timers may be a millisecond late, they wake
+  # up far less often. All processes of the host inherit this.
+  echo 1000000 >/proc/self/timerslack_ns
   # Debian 13's systemd refuses cgroup v1 without the last argument (NEWS of systemd 256).
   exec env -i container=lab PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin TERM=linux LANG=C.UTF-8 \
     /lib/systemd/systemd --log-target=journal SYSTEMD_CGROUP_ENABLE_LEGACY_FORCE=1 </dev/null >/dev/console 2>&1
