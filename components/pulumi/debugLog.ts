@@ -29,7 +29,7 @@ export function keepSecretsOutOfDebugLog(): void {
 
 /** If a project has another version of the SDK than ours, npm installs both, and @pulumi/tls may use either. */
 function loadedCopies(): [folder: string, copy: Log][] {
-    const copies = Object.entries(require.cache).flatMap(([file, loaded]): [string, Log][] => {
+    const copies = Object.entries(require.cache ?? {}).flatMap(([file, loaded]): [string, Log][] => {
         const folder = /^(.*@pulumi[/\\]pulumi)[/\\]log[/\\]index\.js$/.exec(file)?.[1];
         return folder && loaded ? [[folder, loaded.exports]] : [];
     });
