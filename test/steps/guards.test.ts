@@ -93,3 +93,12 @@ describe("an API server without NodeRestriction", () => {
         assert.deepEqual([plugins(cluster), cluster.cordons], [undefined, []]);
     });
 });
+
+describe("settings that cannot change", () => {
+    it("include a master's address, which identifies its etcd member", async () => {
+        const moved = stepsOf(stacked({ hosts: { m1: { nodeIp: "192.0.2.99" } } }));
+        const message =
+            /address of this host cannot be changed: .* 192\.0\.2\.11, .* says 192\.0\.2\.99.*set 'nodeIp: /s;
+        await assert.rejects((await oneMaster()).run(...moved("m1", "prepare")), message);
+    });
+});

@@ -104,7 +104,8 @@ for (const [name, part] of Object.entries(parts)) {
             for (const state of part.process.startsWith("services") ? [changed, restored] : [changed]) {
                 cluster.restore(state);
                 cluster.settle(part.host);
-                await cluster.run(prepare);
+                const said = await cluster.run(prepare);
+                assert.ok(part.host !== "m1" || said.includes("not healthy after an interrupted change"), said);
                 assertRunsWith(cluster, part, "previous");
             }
         });

@@ -22,6 +22,7 @@ const prepared = afterSteps(stackedCluster, upgraded("m1", "prepare"));
 describeChange("stage: a master whose etcd is too old for the upgrade", {
     given: prepared,
     steps: upgraded("m1", "stage"),
+    always: [/systemctl start kubelet/],
     check(cluster) {
         assertConsistsOf(cluster, masters, nodes);
         assertRuns(cluster, "m1", versions.old);
@@ -42,6 +43,7 @@ describeChange("maintain: upgrade of the first master", {
         upgraded("m3", "prepare", "stage"),
     ),
     steps: upgraded("m1", "maintain"),
+    always: [/\|end_upgrade\|/],
     check(cluster) {
         assertConsistsOf(cluster, masters, nodes);
         assertRuns(cluster, "m1", versions.new);
@@ -52,6 +54,7 @@ describeChange("maintain: upgrade of the first master", {
         assertConsistsOf(cluster, masters, nodes);
         assertRuns(cluster, "m1", versions.old);
         assert.equal(cluster.read("version"), versions.old);
+        assert.match(cluster.read("pods/m1.etcd"), /etcd:3\.6\.11/);
     },
 });
 
