@@ -6,13 +6,13 @@ import { recordedRun } from "./conformance/record";
 import { report } from "./faults/report";
 import { whyFaultsAreStale } from "./faults/testedCode";
 import { productCode } from "./productCode";
-import { scenarios } from "./scenarios";
+import { filesOf, scenarios } from "./scenarios";
 import { mocha, type Stage } from "./stages";
 import { changedSince, git } from "./support/git";
 
 /** The last run of a test file on clusters, with its @long tests. */
 export interface LongTest {
-    /** "upgrade" for test/cluster/upgrade.test.ts. */
+    /** Of a scenario. */
     name: string;
     /** The commit that was tested. */
     commit: string;
@@ -32,15 +32,15 @@ export const longTests = Object.keys(scenarios);
 /** They download their images, unless CNI_FOLDER has them. */
 const needInternet = ["calico", "cilium"];
 
-/** Runs a test file in full, and records the result. */
+/** Runs a scenario, a part or a group in full. Records the result of a scenario. */
 export function longTest(name: string): Stage {
-    const path = pathOf(name);
     return {
         title: name,
         run: async () => {
             const started = Date.now();
+            const commit = git("rev-parse", "--short", "HEAD");
             let writes = 0;
-            const count = await mocha(name, [path], {
+            const count = await mocha(name, filesOf(name).map(pathOf), {
                 heard: (output) => {
                     writes = [...output.matchAll(/\((\d+) writes/g)].reduce(
                         (sum, [, number]) => sum + Number(number),
@@ -51,7 +51,9 @@ export function longTest(name: string): Stage {
             const { passed, failed } = count;
             const minutes = Math.ceil((Date.now() - started) / 60_000);
             const date = new Date().toISOString().slice(0, 10);
-            record({ name, commit: git("rev-parse", "--short", "HEAD"), date, minutes, passed, failed, writes });
+            if (longTests.includes(name)) {
+                record({ name, commit, date, minutes, passed, failed, writes });
+            }
             return count;
         },
     };

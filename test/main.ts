@@ -2,7 +2,7 @@ import { Command } from "commander";
 import { inWords } from "../toolchain/duration";
 import { runMain } from "../toolchain/runMain";
 import { type Count, failureReport, type Stage } from "./stages";
-import { provideFor, select, suites, titlesOf } from "./suites";
+import { provideFor, select, suites, titlesOf, withinScenarios } from "./suites";
 
 const description = `Runs the tests. With names, it runs only those.
 
@@ -11,7 +11,8 @@ npm run lint                         only the linter and the types
 npm run test:hosts                   only the tests of whole steps
 npm run test:integration [-- NAME…]  with real programs and lab hosts: ${titlesOf(suites.integration)}
 npm test -- all                      both npm test and test:integration
-npm run test:long [-- NAME…]         the files of test/cluster in full: ${titlesOf(suites.long)}`;
+npm run test:long [-- NAME…]         the scenarios on clusters: ${titlesOf(suites.long)}
+                                     parts of them: ${titlesOf(withinScenarios)}`;
 
 async function main(): Promise<number> {
     const words = new Command("npm test --").description(description).argument("[names...]").parse().args;

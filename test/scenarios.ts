@@ -1,6 +1,37 @@
-/** What each file in test/cluster tests, in the order of the table in docs/tested.md. */
+/** The files in test/cluster that share a cluster, by scenario and in their order (test/support/lab/parts.ts). */
+export const parts: Record<string, string[]> = {
+    lifeCycle: [
+        "update",
+        "settings",
+        "decryption",
+        "killedEngine",
+        "encryptionKey",
+        "upgradeTakenBack",
+        "upgrade",
+        "rotationStacked",
+        "conformance",
+        "restore",
+    ],
+};
+
+/** Further names for `npm run test:long`, with their files. */
+export const groups: Record<string, string[]> = {
+    conformanceAfterChanges: ["upgrade", "rotationStacked", "restore", "conformance"],
+    encryption: ["decryption", "encryptionKey"],
+    // The shared cluster stays until the end, so its parts come last.
+    rotation: ["rotationExternalEtcd", "rotationStacked"],
+    upgradeInterrupted: ["upgradeTakenBack"],
+};
+
+export function filesOf(name: string): string[] {
+    return parts[name] ?? groups[name] ?? [name];
+}
+
+/** What each scenario tests, in the order of the table in docs/tested.md. One without parts is a file in test/cluster. */
 export const scenarios: Record<string, string> = {
     cluster: "Create, grow to five masters, lose the first one, shrink, change a setting, restore a snapshot, destroy",
+    lifeCycle:
+        "With an application: update from the last release, change settings and encryption, kill the engine, grow, upgrade and go back, rotate the CAs, restore a snapshot, and pass [some conformance cases](conformance.md#after-changes)",
     init: "An interrupted `kubeadm init` never leads to a second cluster",
     hosts: "Hosts with different networks, shells and SSH settings, a proxy, and Debian 13",
     virtualMachine:
@@ -16,16 +47,12 @@ export const scenarios: Record<string, string> = {
     otherClusters: "Hosts of another cluster are refused",
     mistakes: "`--replace`, a run of an earlier version, and the way back from `pulumi destroy`",
     faults: "Four [faults](faults.md) while the cluster grows and shrinks",
-    upgrade: "Upgrade three masters and two workers to the next minor version, with `upgrade.before` and `after`",
     newestVersion: "Create a cluster with the release candidate of Kubernetes 1.38, and upgrade one from 1.37 to it",
     oldVersions:
         "Adopt a cluster of Kubernetes 1.33, grow it to three masters, and upgrade it to 1.34 (etcd 3.5 to 3.6) and 1.35",
     aptUpgrade: "Upgrade Kubernetes and containerd from apt repositories",
     rhel: "Create, upgrade and destroy with dnf, firewalld and ufw, on hosts that [look like Rocky Linux](rhel.md#what-is-tested)",
     upgradeExternalEtcd: "Upgrade Kubernetes while nodes join, then an external etcd",
-    upgradeInterrupted: "An upgrade stops at a master that does not start, goes back, and is interrupted",
-    upgradeTakenBack: "Go back after one or two masters were upgraded",
-    settings: "Change settings of the control plane, kubelet and containerd. Failing ones are rolled back",
     addons: "Charts and manifests in `addons`, `cloudProvider`, and a refused and a confirmed removal of the network",
     calico: "[Calico](network.md#test-calico-and-cilium), built from its source: policies across nodes, growth, leaving and joining again",
     cilium: "The same with Cilium, with and without kube-proxy",
@@ -49,12 +76,9 @@ export const scenarios: Record<string, string> = {
     endpoint: "Change the endpoint to a virtual IP address and to a DNS name, with interruptions",
     certificates: "Renew certificates, also after they have expired on all hosts",
     servingCertificates: "kubelets' serving certificates",
-    rotation: "Rotate the CAs, with stacked and external etcd",
-    conformanceAfterChanges:
-        "[Some conformance cases](conformance.md#after-changes) after an upgrade, a CA rotation, a restore and growth",
+    rotationExternalEtcd: "Rotate the CAs with external etcd",
     externalCa: "Your own CAs: growth, renewal, an upgrade, and a recovery",
     externalCaExpired: "Your own CAs, after the certificates have expired on all hosts",
-    encryption: "Encrypt Secrets, replace the key, and stop the encryption",
     secrets: "No secret is in a process, a log or the plain state. A stolen worker is revoked",
     cisProfile: "Switch `profile: cis` on and off",
     oidc: "Add and remove `oidc`. Log in at a real issuer with a stand-in for kubelogin, also with `profile: cis` and through a proxy. Wrong and stopped issuers",

@@ -7,6 +7,7 @@ import { pieceFolder } from "../toolchain/locate";
 import { projectFolder } from "../toolchain/projectState";
 import { suitePiece } from "./conformance/suite";
 import { longTest, longTests } from "./longTests";
+import { filesOf, groups, parts as partsOfScenarios } from "./scenarios";
 import { check, goModule, mocha, type Stage } from "./stages";
 import { git } from "./support/git";
 import { newestRelease, oldReleases } from "./support/lab/otherReleases";
@@ -70,7 +71,7 @@ const furtherPieces: Record<string, string[]> = {
     adoptContainerd: ["containerd-1"],
     adoptOthers: [previousBundle],
     aptUpgrade: [previousBundle],
-    conformanceAfterChanges: [previousBundle, suitePiece],
+    conformance: [suitePiece],
     drift: [previousBundle],
     externalCa: [previousBundle],
     loadBalancersOnMasters: [previousBundle],
@@ -80,9 +81,9 @@ const furtherPieces: Record<string, string[]> = {
     oldVersions: oldReleases.map(({ kubernetes }) => `bundle@${kubernetes}`),
     rhel: [previousBundle, "lab-rootfs-dnf"],
     newestVersion: [`bundle@${newestRelease.kubernetes}`],
+    update: [previousBundle],
     upgrade: [previousBundle],
     upgradeExternalEtcd: [previousBundle],
-    upgradeInterrupted: [previousBundle],
     upgradeTakenBack: [previousBundle],
     virtualMachine: ["lab-vm"],
 };
@@ -93,16 +94,22 @@ export const suites: Record<string, Part[]> = {
     hosts: [mocha("steps", stepTests)],
     integration,
     all: [...quick, ...integration],
-    long: longTests.map((name) => ({
-        ...longTest(name),
-        ...withLab,
-        pieces: [...withLab.pieces, ...(furtherPieces[name] ?? [])],
-    })),
+    long: longTests.map(onClusters),
 };
+
+/** These run only by name, because the scenarios include them. */
+export const withinScenarios: Part[] = [...Object.values(partsOfScenarios).flat(), ...Object.keys(groups)].map(
+    onClusters,
+);
+
+function onClusters(name: string): Part {
+    const pieces = [...withLab.pieces, ...filesOf(name).flatMap((file) => furtherPieces[file] ?? [])];
+    return { ...longTest(name), ...withLab, pieces };
+}
 
 /** Returns the stages of a suite that have these names, or all without names. */
 export function select(suite: string, names: string[]): Part[] {
-    const all = suites[suite];
+    const all = [...suites[suite], ...(suite === "long" ? withinScenarios : [])];
     const named = names.map((name) => {
         const part = all.find(({ title }) => title === name);
         if (!part) {
@@ -110,7 +117,7 @@ export function select(suite: string, names: string[]): Part[] {
         }
         return part;
     });
-    return names.length > 0 ? named : all;
+    return names.length > 0 ? named : suites[suite];
 }
 
 export function titlesOf(parts: Stage[]): string {

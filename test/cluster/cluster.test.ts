@@ -1,15 +1,14 @@
 import { strict as assert } from "node:assert";
 import { EventEmitter, once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { ClusterConfig } from "../../config/schema/cluster";
 import { Writer, type WriterReport } from "../support/clients/writer";
 import { told } from "../support/engine/told";
 import { assertGolden } from "../support/golden";
 import { secretsIn, secretsOf } from "../support/lab/clusterSecrets";
-import { hello } from "../support/lab/helloWorkload";
-import { LabCluster } from "../support/lab/labCluster";
 import { ProcessWatch } from "../support/lab/processWatch";
+import { createSecret, filesWith, keysInUse } from "../support/lab/secretsAtRest";
 import { testImage } from "../support/lab/testImage";
+import { UserCluster } from "../support/lab/userCluster";
 import { assertRecordingsMatch } from "../support/steps/recordings";
 import { testHealthCheck } from "./healthCheck";
 
@@ -26,7 +25,7 @@ spec:
     - name: visitor
       image: ${testImage}
       imagePullPolicy: Never
-      command: [busybox, wget, -q, -O, "-", "http://hello.default.svc.cluster.local"]
+      command: [busybox, wget, -q, -O, "-", "http://web.default.svc.cluster.local"]
 `;
 
 /** Prevents w2's kubelet from registering its Node. */
@@ -49,15 +48,14 @@ describe("cluster lifecycle", function () {
     this.timeout(900_000);
     this.bail(true);
 
-    let cluster: LabCluster;
-    let declared: ClusterConfig;
+    let cluster: UserCluster;
+    const workers = ["w1", "w2"];
     const three = ["m1", "m2", "m3"];
     const five = [...three, "m4", "m5"];
 
     before(async () => {
-        cluster = new LabCluster("test");
-        cluster.runner = "command";
-        await cluster.lab.up(["lb", ...three, "w1"]);
+        cluster = new UserCluster("test");
+        await cluster.init(three, ["w1"]);
     });
     after(() => cluster?.remove());
 
@@ -65,15 +63,15 @@ describe("cluster lifecycle", function () {
         let creation: { output: string; processes: string; stepFiles: string };
 
         it("creates a cluster with a load balancer, three masters and a worker", async () => {
-            cluster.stack.configure({ cluster: cluster.config(three, ["w1"]) });
+            cluster.change({ workers: cluster.config([], ["w1"]).workers });
             const watch = await ProcessWatch.start(cluster.stack.folder);
-            const { status, output } = cluster.stack.up();
+            const { status, output } = cluster.stack.up("--debug");
             creation = { output, ...(await watch.stop()) };
             assert.equal(status, 0, output);
             await cluster.consistsOf(three, ["w1"]);
         });
 
-        it("shows no secret in processes, in the engine's output or in the state", () => {
+        it("shows no secret in processes, in the output of --debug or in the state", () => {
             const secrets = secretsOf(cluster, creation.stepFiles);
             assert.notDeepEqual(secretsIn(creation.stepFiles, secrets), []);
             assert.match(creation.processes, /kubeadm init/);
@@ -95,15 +93,20 @@ describe("cluster lifecycle", function () {
             );
         });
 
-        it("serves a workload to a pod on another node through the name of its Service", () => {
-            cluster.apply(hello);
-            cluster.kubectl("wait", "--for=condition=Ready", "pod/hello", "--timeout=120s");
-            cluster.apply(visitor);
-            cluster.kubectl("wait", "--for=jsonpath={.status.phase}=Succeeded", "pod/visitor", "--timeout=120s");
-            assert.equal(cluster.kubectl("logs", "visitor"), "hello from the worker");
+        it("has no Secret in plain text on any disk, and an audit log", async () => {
+            createSecret(cluster, "kept");
+            cluster.stack.takeSnapshot();
+            let log = "";
+            for (const master of three) {
+                assert.equal(await filesWith(cluster, master, "unmistakable"), "");
+                log += (await cluster.lab.ssh(master, "cat /var/log/kubernetes/audit/audit.log")).stdout;
+            }
+            assert.deepEqual(await keysInUse(cluster), ["key1"]);
+            assert.match(log, /"verb":"create".*"resource":"secrets".*"name":"kept"/);
+            cluster.kubectl("delete", "secret", "kept");
         });
 
-        it("passes kubeadm's end-to-end suite", () => passesKubeadmSuite());
+        it("passes kubeadm's end-to-end suite", () => cluster.passesSuite());
 
         it("gets the answers from real programs that the step tests have recorded", () =>
             assertRecordingsMatch(cluster.lab));
@@ -120,12 +123,40 @@ describe("cluster lifecycle", function () {
 
     describe("load balancer health check", () => testHealthCheck(three, () => cluster));
 
+    describe("with a second worker", () => {
+        it("sets labels and taints on a new worker even if its kubelet registers late", async () => {
+            await cluster.lab.up(["w2"]);
+            cluster.apply(lateRegistration);
+            const [w1, w2] = cluster.config(three, workers).workers ?? [];
+            const taints = [{ key: "example.com/gpu", effect: "NoSchedule" as const }];
+            cluster.change({ workers: [w1, { ...w2, labels: { "example.com/gpu": "yes" }, taints }] });
+            const joining = new EventEmitter();
+            const up = cluster.stack.upWatched((said) => said.includes("w2: joins as worker") && joining.emit("begun"));
+            await Promise.race([once(joining, "begun"), up]);
+            await sleep(10_000); // kubeadm needs 2 s for its part
+            cluster.kubectl("delete", "validatingadmissionpolicybinding,validatingadmissionpolicy", "late");
+            const { status, output } = await up;
+            assert.equal(status, 0, output);
+            await cluster.consistsOf(three, workers);
+            const ofNode = '{.metadata.labels.example\\.com/gpu} {.spec.taints[?(@.key=="example.com/gpu")].effect}';
+            assert.equal(cluster.kubectl("get", "node", "w2", `--output=jsonpath=${ofNode}`), "yes NoSchedule");
+        });
+
+        it("serves the application to a pod on another node through the name of its Service", async () => {
+            await cluster.application.deploy();
+            cluster.apply(visitor);
+            cluster.kubectl("wait", "--for=jsonpath={.status.phase}=Succeeded", "pod/visitor", "--timeout=120s");
+            assert.equal(cluster.kubectl("logs", "visitor"), "web");
+        });
+    });
+
     describe("with five masters", () => {
         it("previews new masters while the load balancer is unreachable", async () => {
             await cluster.lab.cut("lb");
             try {
                 const started = Date.now();
-                growInConfiguration();
+                cluster.change({ masters: cluster.config(five, []).masters });
+                cluster.stack.configure({ cluster: cluster.settings, masterCount: 5 });
                 assertGolden("plans/grow-lab.txt", told(cluster.stack.plan()));
                 console.log(`      (took ${((Date.now() - started) / 1000).toFixed(1)} s)`);
             } finally {
@@ -140,37 +171,16 @@ describe("cluster lifecycle", function () {
 
         it("grows from three masters to five without failed requests or interrupted watches", async () => {
             await cluster.lab.up(["m4", "m5"]);
-            growInConfiguration();
-            const { watchBreaks } = await cluster.underWrites(() => cluster.stack.upOrThrow());
+            const { watchBreaks } = await cluster.underClients(() => cluster.stack.upOrThrow());
             assert.deepEqual(watchBreaks, []);
-            await cluster.consistsOf(five, ["w1"]);
-            assert.deepEqual(cluster.stack.plan(), []);
+            await cluster.isSettled();
         });
 
-        it("passes kubeadm's end-to-end suite with five masters @long", () => passesKubeadmSuite());
-
-        it("sets labels and taints on a new worker even if its kubelet registers late", async () => {
-            await cluster.lab.up(["w2"]);
-            cluster.apply(lateRegistration);
-            const [w1, w2] = cluster.config(five, ["w1", "w2"]).workers ?? [];
-            const taints = [{ key: "example.com/gpu", effect: "NoSchedule" as const }];
-            growInConfiguration({ workers: [w1, { ...w2, labels: { "example.com/gpu": "yes" }, taints }] });
-            const joining = new EventEmitter();
-            const up = cluster.stack.upWatched((said) => said.includes("w2: joins as worker") && joining.emit("begun"));
-            await Promise.race([once(joining, "begun"), up]);
-            await sleep(10_000); // kubeadm needs 2 s for its part
-            cluster.kubectl("delete", "validatingadmissionpolicybinding,validatingadmissionpolicy", "late");
-            const { status, output } = await up;
-            assert.equal(status, 0, output);
-            await cluster.consistsOf(five, ["w1", "w2"]);
-            const ofNode = '{.metadata.labels.example\\.com/gpu} {.spec.taints[?(@.key=="example.com/gpu")].effect}';
-            assert.equal(cluster.kubectl("get", "node", "w2", `--output=jsonpath=${ofNode}`), "yes NoSchedule");
-        });
+        it("passes kubeadm's end-to-end suite with five masters @long", () => cluster.passesSuite());
     });
 
     describe("without its first master", () => {
         const four = five.slice(1);
-        const workers = ["w1", "w2"];
         const staying = ["m2", "m3", "m4"];
 
         it("loses no acknowledged write when that master loses power", async () => {
@@ -191,22 +201,25 @@ describe("cluster lifecycle", function () {
 
         it("removes the lost master without failed requests", async () => {
             const { masters } = cluster.config(five, []);
-            change({ masters: masters.map((master) => ({ ...master, lost: master.name === "m1" })) });
-            await cluster.underWrites(() => cluster.stack.upOrThrow());
+            cluster.change({ masters: masters.map((master) => ({ ...master, lost: master.name === "m1" })) });
+            await cluster.underClients(() => cluster.up());
             await cluster.consistsOf(four, workers);
         });
 
         it("shrinks to three masters and a worker without failed requests", async () => {
             const { masters, workers } = cluster.config(staying, ["w1"]);
-            change({ masters, workers });
-            await cluster.underWrites(() => cluster.stack.upOrThrow(), "m2");
+            cluster.change({ masters, workers });
+            await cluster.underClients(() => cluster.up(), "m2");
             await cluster.consistsOf(staying, ["w1"]);
         });
 
         it("changes an argument of all API servers without failed requests", async () => {
             const apiServer = { extraArgs: [{ name: "event-ttl", value: "2h" }] };
-            change({ kubeadm: { ...declared.kubeadm, clusterConfiguration: { apiServer } } });
-            await cluster.underWrites(() => cluster.stack.upOrThrow());
+            cluster.change({
+                protect: false,
+                kubeadm: { ...cluster.settings.kubeadm, clusterConfiguration: { apiServer } },
+            });
+            await cluster.underClients(() => cluster.up());
             for (const master of staying) {
                 const { stdout } = await cluster.lab.ssh(master, "pgrep --full --list-full '^kube-apiserver '");
                 assert.match(stdout, /--event-ttl=2h/, master);
@@ -228,10 +241,8 @@ describe("cluster lifecycle", function () {
         });
 
         it("has a pod network that works after all these changes", () => {
-            // It waits only for what does not work yet.
-            const { status, output } = cluster.stack.verify("--wait=120");
-            assert.equal(status, 0, output);
-            assert.equal(output.match(/^\w+( +ok){4}$/gm)?.length, 4, output);
+            cluster.passesVerify();
+            cluster.application.isIntact();
         });
 
         it("destroys the cluster, and leaves clean hosts", async () => {
@@ -245,20 +256,4 @@ describe("cluster lifecycle", function () {
             }
         });
     });
-
-    function growInConfiguration(changes: Partial<ClusterConfig> = {}): void {
-        declared = cluster.config(five, ["w1"], changes);
-        cluster.stack.configure({ cluster: declared, masterCount: 5 });
-    }
-
-    function change(changes: Partial<ClusterConfig>): void {
-        declared = { ...declared, ...changes };
-        cluster.stack.configure({ cluster: declared });
-    }
-
-    async function passesKubeadmSuite(): Promise<void> {
-        const { status, output } = await cluster.kubeadmSuite("m2");
-        assert.equal(status, 0, output);
-        assert.match(output, /Ran 35 of \d+ Specs/);
-    }
 });

@@ -1,81 +1,74 @@
 import { strict as assert } from "node:assert";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { readPlan } from "../../cli/checkPlan/plan";
+import { merge } from "../../config/defaults/merge";
 import { underServiceClients } from "../support/clients/serviceClient";
+import { ownAuditLog } from "../support/configs/auditLog";
+import { withServingCertificates } from "../support/configs/servingCertificates";
 import { runGuarded, watchingAvailable } from "../support/lab/guardedDeployment";
+import { cluster, describePart } from "../support/lab/parts";
 import { takesTurns } from "../support/lab/takesTurns";
-import { earlierVersion, etcdBetween, from, to, UpgradeCluster } from "../support/lab/upgradeCluster";
+import { atVersion, from, to } from "../support/lab/upgradeCluster";
 
-describe("upgrade of three masters and two workers @long", function () {
-    this.timeout(1_200_000);
-    this.bail(true);
+const local = { extraArgs: [{ name: "snapshot-count", value: "5000" }], peerCertSANs: ["member.example.com"] };
+const ofEtcd = { clusterConfiguration: { etcd: { local } } };
 
-    let cluster: UpgradeCluster;
-    let gateCalls: string;
-
-    before(async () => {
-        cluster = new UpgradeCluster("upgrade");
-        cluster.workers = ["w1", "w2"];
-        await cluster.createEarlier();
-        runGuarded(cluster);
-    });
-    after(() => cluster?.remove());
+describePart("upgrade of three masters and two workers", { masters: 3, version: from }, () => {
+    const nodes = () => [...cluster.masters, ...cluster.workers];
+    const gateCalls = () => join(cluster.stack.folder, "calls");
 
     it("lists the nodes to upgrade in the plan", () => {
-        cluster.declare(to);
-        const { resources } = readPlan(cluster.stack.planFile());
-        const upgraded = resources.filter(({ changed }) => changed.includes("command"));
+        cluster.change(atVersion(to));
+        const upgraded = readPlan(cluster.stack.planFile()).resources.filter(
+            ({ name, changed }) => name.endsWith("-node") && changed.includes("command"),
+        );
         assert.deepEqual(
-            upgraded.map(({ name }) => name).filter((name) => name.endsWith("-node")),
-            [...cluster.masters, ...cluster.workers].map((host) => `upgrade-${host}-node`),
+            upgraded.map(({ name }) => name).sort(),
+            nodes().map((host) => `shared-${host}-node`),
         );
     });
 
-    it("upgrades the cluster in the same run as new settings, without failed requests, and respects disruption budgets", async () => {
-        cluster.profile = "cis"; // it has files for the API servers
-        gateCalls = join(mkdtempSync(join(tmpdir(), "gates-")), "calls");
-        cluster.gates = { before: `echo before >>${gateCalls}`, after: `echo "$NODE" >>${gateCalls}` };
-        cluster.declare(to);
-        const started = Date.now();
-        const up = () => cluster.underWrites(() => cluster.stack.upOrThrow());
+    it("upgrades the cluster with new settings and an interruption, without failed requests, and respects disruption budgets", async () => {
+        runGuarded(cluster);
+        cluster.change({
+            audit: "none",
+            kubeadm: [ownAuditLog("None"), ofEtcd].reduce(merge, cluster.settings.kubeadm),
+            upgrade: { before: `echo before >>${gateCalls()}`, after: `echo "$NODE" >>${gateCalls()}` },
+        });
+        cluster.change(withServingCertificates(cluster.settings));
+        const up = () =>
+            cluster.underClients(async () => {
+                await cluster.upCutOff("w1", "maintain", "drains the node");
+                cluster.up();
+            });
         const available = await watchingAvailable(cluster, () => underServiceClients(cluster, "w1", up));
-        console.log(`      (took ${((Date.now() - started) / 1000).toFixed(0)} s)`);
         assert.ok(Math.min(...available) >= 3, `available: ${available.join(" ")}`);
+        cluster.kubectl("delete", "deployment,poddisruptionbudget", "guarded");
         await cluster.isUpgraded();
+        cluster.application.isIntact();
+        for (const master of cluster.masters) {
+            await cluster.lab.ssh(
+                master,
+                "pgrep --full '^kube-apiserver .*own-policy' && pgrep --full '^etcd .*count=5000'",
+            );
+        }
     });
 
-    it("runs the user's commands before the first node and after each node", () => {
-        const calls = readFileSync(gateCalls, "utf8").trim().split("\n");
-        assert.deepEqual(calls, ["before", ...cluster.masters, ...cluster.workers]);
-        rmSync(dirname(gateCalls), { recursive: true });
-        cluster.gates = undefined;
-        cluster.declare(to);
-        cluster.stack.upOrThrow();
-    });
+    it("runs the user's commands before the first node and after each node", () =>
+        assert.deepEqual(readFileSync(gateCalls(), "utf8").trim().split("\n"), ["before", ...nodes()]));
 
     it("saves an etcd snapshot on the first master, readable only by root", async () => {
         assert.equal(await cluster.snapshotsOn("m1"), `600 before-${to}.db`);
         assert.equal(await cluster.snapshotsOn("m2"), "");
     });
 
-    it("upgrades one node at a time: masters first, then workers", () =>
-        takesTurns(cluster, "maintain", [...cluster.masters, ...cluster.workers]));
-
-    it("stages the new version on one master at a time, and updates its etcd first", async () => {
-        await takesTurns(cluster, "stage", cluster.masters);
-        for (const host of cluster.masters) {
-            const { stdout } = await cluster.lab.ssh(host, "cat /var/log/kubeadm-ha/stage.log");
-            const words = `updates its etcd from ${earlierVersion.etcd} to ${etcdBetween} before the upgrade`;
-            assert.ok(stdout.includes(words), host);
-        }
-    });
+    it("upgrades one node at a time: masters first, then workers", () => takesTurns(cluster, "maintain", nodes()));
 
     it("plans no changes after the upgrade", () => assert.deepEqual(cluster.stack.plan(), []));
 
     it("pins only the new version's images, and deletes kubeadm's backups", async () => {
-        for (const host of [...cluster.masters, ...cluster.workers]) {
+        for (const host of nodes()) {
             const { stdout } = await cluster.lab.ssh(
                 host,
                 "ctr --namespace k8s.io images ls --quiet 'labels.\"io.cri-containerd.pinned\"==pinned'; ls -A /etc/kubernetes/tmp || true",
@@ -83,19 +76,15 @@ describe("upgrade of three masters and two workers @long", function () {
             assert.match(stdout, new RegExp(`/kube-proxy:v${to}$`, "m"));
             assert.doesNotMatch(stdout, new RegExp(`:v${from}$`, "m"));
             assert.doesNotMatch(stdout, /kubeadm-/);
+            const staged = "/usr/local/lib/kubeadm-ha-staged /var/lib/kubeadm-ha/upgrade*";
+            assert.equal((await cluster.lab.ssh(host, `ls -d ${staged}; true`)).stdout, "", host);
         }
     });
 
     it("passes the new version's kubeadm end-to-end suite", () => cluster.passesSuite());
 
     it("refuses to downgrade Kubernetes", () => {
-        cluster.profile = undefined;
-        cluster.declare(from);
-        const { status, output } = cluster.stack.up();
-        assert.notEqual(status, 0);
-        assert.match(
-            output,
-            /the last 'pulumi up' has left this cluster with 1\.37\.2: Kubernetes does not support downgrades/,
-        );
+        cluster.change({ upgrade: undefined });
+        cluster.upFails(atVersion(from), /has left this cluster with 1\.37\.2: Kubernetes does not support downgrades/);
     });
 });

@@ -7,6 +7,7 @@ import { configTable } from "../../config/schema/configTable";
 import { projectFolder } from "../../toolchain/projectState";
 import { recordedRun, resultInWords } from "../conformance/record";
 import { longTests, recorded, resultTable } from "../longTests";
+import { filesOf } from "../scenarios";
 import { codeIn, type Page, pages, readmeStackFile } from "../support/docs";
 import { examplesIn } from "../support/docsExamples";
 import { assertFile } from "../support/golden";
@@ -29,7 +30,7 @@ describe("documentation", () => {
 
     it("describes each test on clusters, in test/scenarios.ts", () => {
         const files = readdirSync(join(projectFolder, "test", "cluster")).filter((name) => name.endsWith(".test.ts"));
-        assert.deepEqual([...longTests].sort(), files.map((name) => name.replace(".test.ts", "")).sort());
+        assert.deepEqual(longTests.flatMap(filesOf).sort(), files.map((name) => name.replace(".test.ts", "")).sort());
     });
 
     /** The page has this table between two marks, `<!-- NAME: … -->` and `<!-- end of NAME -->`. */

@@ -49,7 +49,16 @@ export function usePackage(folder: string, commit?: string): void {
 }
 
 function digestOfCode(): string {
-    const files = git("ls-files", "-co", "--exclude-standard", "--", "package.json", "examples", ...productCode);
+    const files = git(
+        "ls-files",
+        "-co",
+        "--exclude-standard",
+        "--",
+        "package.json",
+        "tsconfig.json",
+        "examples",
+        ...productCode,
+    );
     const hash = createHash("sha256");
     for (const file of files.split("\n").sort()) {
         const path = join(projectFolder, file);

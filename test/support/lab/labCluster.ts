@@ -20,7 +20,7 @@ export class LabCluster {
     runner = process.env.RUNNER as ClusterConfig["runner"];
     private stateOfKubeconfig?: string;
 
-    /** @param program folder of the Pulumi program in the project */
+    /** @param program folder of the Pulumi program in a clone, or `installed` */
     constructor(name: string, program = ".") {
         this.lab = Lab.open(name);
         this.stack = new TestStack(name, program);

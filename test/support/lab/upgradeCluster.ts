@@ -9,37 +9,28 @@ export const { kubernetes: from } = earlierVersion;
 export const { kubernetes: to } = newestVersion;
 /** Version that members must have before etcd 3.7 runs beside them. */
 export const { version: etcdBetween, imageTag: etcdBetweenTag } = etcdsOf(newestVersion)[1];
-type Argument = { name: string; value: string };
+
+/** Settings for a Kubernetes version of which the lab has a bundle. */
+export function atVersion(version: string): Partial<ClusterConfig> {
+    return { kubernetesVersion: version, packages: { source: "bundle", url: `file:///media/kubeadm-ha/${version}` } };
+}
 
 /** A cluster for tests of upgrades. `declare` writes its fields into the stack's configuration. */
 export class UpgradeCluster extends LabCluster {
     masters = ["m1", "m2", "m3"];
     workers = ["w1"];
     etcd: ClusterConfig["etcd"];
-    /** Commands before and after a node's upgrade. */
-    gates: ClusterConfig["upgrade"];
-    profile: ClusterConfig["profile"];
 
-    async createEarlier(extraArgs: Argument[] = []): Promise<void> {
+    async createEarlier(): Promise<void> {
         await this.lab.up(["lb", ...this.masters, ...this.workers]);
-        this.declare(from, {}, extraArgs);
+        this.declare(from);
         this.stack.upOrThrow();
         await this.consistsOf(this.masters, this.workers);
     }
 
-    declare(version: string, patches: Record<string, string> = {}, extraArgs: Argument[] = []): void {
-        const changes: Partial<ClusterConfig> = {
-            kubernetesVersion: version,
-            packages: { source: "bundle", url: `file:///media/kubeadm-ha/${version}` },
-            ...(this.etcd ? { etcd: this.etcd } : {}),
-            ...(this.gates ? { upgrade: this.gates } : {}),
-            profile: this.profile,
-        };
-        const config = this.config(this.masters, this.workers, changes);
-        const clusterConfiguration = { ...config.kubeadm?.clusterConfiguration, controllerManager: { extraArgs } };
-        this.stack.configure({
-            cluster: { ...config, kubeadm: { ...config.kubeadm, clusterConfiguration, patches } },
-        });
+    declare(version: string): void {
+        const changes = { ...atVersion(version), etcd: this.etcd };
+        this.stack.configure({ cluster: this.config(this.masters, this.workers, changes) });
     }
 
     /** Mode and name of each snapshot. */

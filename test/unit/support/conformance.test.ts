@@ -87,17 +87,17 @@ describe("stale long tests", () => {
     it("include one that has failed, and one without a result unless it needs the internet", () => {
         const stale = staleTests([{ ...result, name: "verify", failed: 1 }]);
         assert.deepEqual(
-            ["verify", "upgrade", "cilium"].map((name) => stale.get(name)),
+            ["verify", "lifeCycle", "cilium"].map((name) => stale.get(name)),
             [["(failed)"], ["(no result)"], undefined],
         );
     });
 
     it("include each one that has run with other product code, whichever file differs", () => {
         const commit = git("hash-object", "-t", "tree", "/dev/null");
-        const stale = staleTests(["verify", "upgrade"].map((name) => ({ ...result, name, commit })));
-        assert.deepEqual(stale.get("verify"), stale.get("upgrade"));
-        assert.ok(["index.ts", "hosts/steps/maintain.sh"].every((file) => stale.get("upgrade").includes(file)));
-        assert.ok(!stale.get("upgrade").some((file) => /^test\/|\.md$/.test(file)));
+        const stale = staleTests(["verify", "lifeCycle"].map((name) => ({ ...result, name, commit })));
+        assert.deepEqual(stale.get("verify"), stale.get("lifeCycle"));
+        assert.ok(["index.ts", "hosts/steps/maintain.sh"].every((file) => stale.get("lifeCycle").includes(file)));
+        assert.ok(!stale.get("lifeCycle").some((file) => /^test\/|\.md$/.test(file)));
     });
 
     it("include the conformance cases if one has failed for an unknown reason", () => {

@@ -1,0 +1,114 @@
+import { strict as assert } from "node:assert";
+import { spawn } from "node:child_process";
+import { randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { join } from "node:path";
+import { initOf } from "../../../lab/power";
+import { printedMeanwhile } from "../clients/printedMeanwhile";
+import type { LabCluster } from "./labCluster";
+import { testImage } from "./testImage";
+
+const service = "10.96.0.80";
+const volume = "/srv/store";
+
+const manifest = `
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: web }
+spec:
+  replicas: 2
+  selector: { matchLabels: { app: web } }
+  template:
+    metadata: { labels: { app: web } }
+    spec:
+      topologySpreadConstraints:
+        - { maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy: Honor, labelSelector: { matchLabels: { app: web } } }
+      tolerations: [{ key: example.com/gpu, operator: Exists }]
+      # As process 1, httpd ignores SIGTERM. So it serves until every kube-proxy has dropped it.
+      terminationGracePeriodSeconds: 10
+      containers:
+        - name: server
+          image: ${testImage}
+          imagePullPolicy: Never
+          command: [sh, -c, "mkdir -p /www && echo web >/www/index.html && exec busybox httpd -f -p 8080 -h /www"]
+          readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 3, timeoutSeconds: 3 }
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: { name: web }
+spec: { minAvailable: 1, selector: { matchLabels: { app: web } } }
+---
+apiVersion: v1
+kind: Service
+metadata: { name: web }
+spec: { clusterIP: ${service}, selector: { app: web }, ports: [{ port: 80, targetPort: 8080 }] }
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata: { name: store }
+spec:
+  capacity: { storage: 1Mi }
+  accessModes: [ReadWriteOnce]
+  local: { path: ${volume} }
+  nodeAffinity:
+    required: { nodeSelectorTerms: [{ matchExpressions: [{ key: kubernetes.io/hostname, operator: In, values: [w1] }] }] }
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: store }
+spec:
+  selector: { matchLabels: { app: store } }
+  template:
+    metadata: { labels: { app: store } }
+    spec:
+      terminationGracePeriodSeconds: 1
+      containers:
+        - { name: store, image: "${testImage}", imagePullPolicy: Never, command: [sleep, infinity], volumeMounts: [{ name: data, mountPath: /data }] }
+  volumeClaimTemplates:
+    - metadata: { name: data }
+      spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Mi } } }
+`;
+
+/** Two replicas with a disruption budget behind a Service, and a StatefulSet with a local volume on w1. */
+export class Application {
+    private readonly stored = randomUUID();
+
+    constructor(private readonly cluster: LabCluster) {}
+
+    async deploy(): Promise<void> {
+        await this.cluster.lab.ssh("w1", `mkdir -p ${volume}`);
+        this.cluster.apply(manifest);
+        this.waitUntilReady();
+        this.cluster.kubectl("exec", "store-0", "--", "sh", "-c", `echo ${this.stored} >/data/word`);
+        const nodes = this.cluster.kubectl("get", "pods", "-l=app=web", "-o=jsonpath={.items[*].spec.nodeName}");
+        assert.deepEqual(nodes.split(" ").sort(), ["w1", "w2"]);
+    }
+
+    /** Changes the cluster while a client on w1 uses the Service. No request may fail. */
+    async serves(change: () => unknown): Promise<void> {
+        const { name: lab, folder } = this.cluster.lab;
+        const network = `--net=/proc/${initOf({ lab, folder, host: "w1" })}/ns/net`;
+        const client = [process.execPath, join(__dirname, "../clients/applicationClient.mjs"), `http://${service}`];
+        const child = spawn("nsenter", [network, ...client], { stdio: ["pipe", "pipe", "inherit"] });
+        await once(child.stdout, "data");
+        const { answered, failures } = JSON.parse(await printedMeanwhile(child, change));
+        console.log(`      (the application answered ${answered} requests, and ${failures.length} failed)`);
+        assert.deepEqual(failures, []);
+    }
+
+    /** Checks that all pods become ready, and that the volume has its data. */
+    isIntact(): void {
+        this.waitUntilReady();
+        assert.equal(this.cluster.kubectl("exec", "store-0", "--", "cat", "/data/word"), this.stored);
+    }
+
+    /** Changes if a pod is restarted or replaced. */
+    containers(): string {
+        const ids = "-o=jsonpath={.items[*].status.containerStatuses[0].containerID}";
+        return this.cluster.kubectl("get", "pods", "-l=app in (web,store)", ids);
+    }
+
+    private waitUntilReady(): void {
+        this.cluster.kubectl("rollout", "status", "deployment/web", "statefulset/store", "--timeout=180s");
+    }
+}
