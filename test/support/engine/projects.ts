@@ -86,7 +86,8 @@ function install(installation: string, commit?: string): void {
 
 function removeUnused(installations: string): void {
     for (const path of fs.readdirSync(installations).map((name) => join(installations, name))) {
-        if (Date.now() - fs.statSync(path, { throwIfNoEntry: false })?.mtimeMs > 6 * 3_600_000) {
+        const found = fs.statSync(path, { throwIfNoEntry: false });
+        if (found && Date.now() - found.mtimeMs > 6 * 3_600_000) {
             fs.rmSync(path, { recursive: true, force: true });
         }
     }
