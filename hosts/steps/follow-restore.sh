@@ -4,6 +4,7 @@ set -euo pipefail
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/control-plane/kept-settings.sh"
+. "$STEP_LIB/control-plane/registration.sh"
 . "$STEP_LIB/etcd/alone.sh"
 . "$STEP_LIB/node/node.sh"
 . /etc/kubeadm-ha/host.conf
@@ -23,6 +24,7 @@ put_back_settings "$SNAPSHOT"
 list_restored_nodes
 newer=$(newer_nodes)
 delete_nodes "$(former_nodes) $newer $GONE"
+mark_as_master on_this_api_server
 say_unknown_volumes
 echo "newer=$newer"
 say "runs the cluster with the snapshot $SNAPSHOT"

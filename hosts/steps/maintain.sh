@@ -36,6 +36,7 @@ fi
 if [ "$ROLE" = master ]; then
   . "$STEP_LIB/certificates/renewal.sh"
   . "$STEP_LIB/control-plane/encryption.sh"
+  . "$STEP_LIB/control-plane/registration.sh"
   . "$STEP_LIB/control-plane/settings.sh"
   . "$STEP_LIB/control-plane/traffic.sh"
   . "$STEP_LIB/control-plane/upgrade.sh"
@@ -91,6 +92,7 @@ follow_containerd_settings
 if [ "$ROLE" = master ]; then
   maintain_control_plane
   forget_unused_encryption
+  mark_as_master kube
 fi
 # On adopted nodes, these stay as they are.
 if [ "${ADOPTED:-no}" != yes ]; then

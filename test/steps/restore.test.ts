@@ -1,5 +1,6 @@
 import { strict as assert } from "node:assert";
 import { assertConsistsOf, assertRefused, assertWiped } from "../support/steps/checks";
+import { stacked } from "../support/steps/configs";
 import { describeChange } from "../support/steps/describeChange";
 import {
     externalCluster,
@@ -9,7 +10,7 @@ import {
     situation,
     stackedCluster,
 } from "../support/steps/situations";
-import { commandStep } from "../support/steps/steps";
+import { commandStep, stepsOf } from "../support/steps/steps";
 
 const snapshot = "2026-01-01T00-00-00Z";
 
@@ -33,11 +34,15 @@ function restoreOn(member: string, others: string[], name = snapshot) {
     ];
 }
 
+async function takeSnapshot(cluster, member: string) {
+    await cluster.run(commandStep(member, "snapshot"));
+    cluster.shell(member, `cd /var/lib/kubeadm-ha/snapshots; mv *.db ${snapshot}.db; mv *.conf ${snapshot}.conf`);
+}
+
 /** m1 is cordoned after the snapshot, which shows whether etcd has the restored data. */
 function withSnapshot(earlier: Situation, member: string) {
     return situation(earlier, async (cluster) => {
-        await cluster.run(commandStep(member, "snapshot"));
-        cluster.shell(member, `cd /var/lib/kubeadm-ha/snapshots; mv *.db ${snapshot}.db; mv *.conf ${snapshot}.conf`);
+        await takeSnapshot(cluster, member);
         cluster.shell("m1", "kubectl --kubeconfig /etc/kubernetes/admin.conf cordon m1");
     });
 }
@@ -115,5 +120,34 @@ describe("restore that was killed after it had moved etcd's data away", () => {
         await cluster.run(stage);
         assert.ok(!cluster.host("m1").has("var/lib/etcd/.restored"));
         assert.deepEqual([cluster.nodes, cluster.cordons], [["m1", "m2"], []]);
+    });
+});
+
+describe("a master whose Node kubelet has created again gets its role back", () => {
+    const withoutNode = situation(oneMaster, async (cluster) => {
+        await cluster.run(...onStacked("m2", "join"));
+        cluster.shell("m1", "kubectl --kubeconfig /etc/kubernetes/admin.conf delete node m1");
+    });
+
+    it("in the restore of a snapshot without that Node", async () => {
+        const cluster = await withoutNode();
+        await takeSnapshot(cluster, "m1");
+        await cluster.run(...restoreOn("m1", ["m2"]));
+        assert.match(cluster.read("nodes/m1"), /^master /);
+    });
+
+    it("when its steps run again", async () => {
+        const cluster = await withoutNode();
+        cluster.shell("m1", "systemctl restart kubelet");
+        await cluster.run(...onStacked("m1", "prepare", "maintain"));
+        assert.match(cluster.read("nodes/m1"), /^master /);
+    });
+
+    it("but not if the settings skip that phase of kubeadm", async () => {
+        const cluster = await withoutNode();
+        const joinConfiguration = { skipPhases: ["control-plane-join/mark-control-plane"] };
+        cluster.shell("m1", "systemctl restart kubelet");
+        await cluster.run(...stepsOf({ ...stacked(), kubeadm: { joinConfiguration } })("m1", "prepare", "maintain"));
+        assert.match(cluster.read("nodes/m1"), /^worker /);
     });
 });

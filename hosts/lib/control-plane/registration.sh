@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Registration of the Node of a new master.
+# Registration of the Node of a master.
 
 [[ -v lib_registration ]] && return
 readonly lib_registration=1
@@ -20,4 +20,16 @@ register_promptly() {
   [ "$status" = 0 ] || kill "$restart" 2>/dev/null || true
   wait "$restart" || true
   return "$status"
+}
+
+# mark_as_master KUBECTL: kubelet creates a missing Node without the labels and taints of a master, so it would take any
+# pod, and steps would not count it. The cluster runs without them, so a failure does not end the step.
+mark_as_master() {
+  local masters
+  ! grep -qs 'mark-control-plane$' /etc/kubeadm-ha/{kubeadm,join}.yaml || return 0 # in skipPhases
+  masters=$("$1" --request-timeout=30s get nodes --selector node-role.kubernetes.io/control-plane --output name 2>>"$STEP_LOG") || return 0
+  ! grep -qxF "node/$NODE_NAME" <<<"$masters" && within 30 is_registered || return 0
+  local mark=(kubeadm init phase mark-control-plane --config /etc/kubeadm-ha/kubeadm.yaml)
+  say "gives its Node the labels and taints of a master again"
+  run "${mark[@]}" || say "its Node could not be marked as a master, and takes any pod; run on this host: ${mark[*]}"
 }

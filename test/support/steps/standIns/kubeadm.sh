@@ -77,6 +77,9 @@ join_etcd() {
   ask_etcd member promote "$id" || exit
 }
 
+# Source: kubeadm, app/phases/markcontrolplane
+mark_control_plane() { sed -i s/^worker/master/ "$cluster/nodes/$HOST" || refuse "there is no Node"; }
+
 # run_phase COMMAND PHASE: phases that are not named change nothing that is simulated.
 run_phase() {
   case "$1 $2 $ROLE ${ETCD:-}" in
@@ -86,6 +89,7 @@ run_phase() {
     'init etcd master stacked') write_etcd ;;
     'init control-plane '*) write_control_plane ;;
     'init upload-config '*) echo "$version" >"$cluster/version" ;;
+    'init mark-control-plane '* | 'join control-plane-join master '*) mark_control_plane ;;
     'join preflight '*) preflight && need_api ;;
     'join control-plane-prepare master '*) write_certificates && write_kubeconfigs admin controller-manager scheduler && write_control_plane ;;
     'join kubelet-start worker '*) cp "$HOST_ROOT/run/kubeadm-ha/cluster-ca.crt" "$kubernetes/pki/ca.crt" && start_kubelet ;;
@@ -124,6 +128,7 @@ case $* in
   'config images list '*) reply images ;;
   'init phase etcd local '*) write_etcd ;;
   'init phase control-plane all '*) write_control_plane ;;
+  'init phase mark-control-plane '*) need_writes && mark_control_plane ;;
   'init phase certs '*) [[ $configuration =~ certificatesDir:\ ([^[:space:]]+) ]] && issue "${4/-//}" "${BASH_REMATCH[1]}" ;;
   'certs renew all '*) write_certificates ;;
   'init phase upload-config all '* | 'upgrade apply '*) need_writes && echo "$version" >"$cluster/version" ;;

@@ -35,11 +35,11 @@ follow_manifest() {
   if [ "$1" = etcd ]; then start_member; fi
 }
 
-# kubelet creates its Node only once after each start.
+# kubelet creates its Node only once after each start. Only kubeadm labels it as a master.
 register_node() {
   local role=worker words
   [[ ! -e $cluster/registered/$HOST && -e $kubernetes/kubelet.conf ]] && api_serves "$(<"$kubernetes/kubelet.conf")" || return 0
-  if [ -e "$kubernetes/admin.conf" ]; then role=master; fi
+  read -r role _ 2>/dev/null <"$cluster/nodes/$HOST"
   words=$(kubelet --version)
   echo "$role ${words#* v}" >"$cluster/nodes/$HOST"
   : >"$cluster/registered/$HOST"
