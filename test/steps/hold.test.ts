@@ -147,13 +147,15 @@ describe("retained data", function () {
 
     it("is deleted after seven days, with its timer", async () => {
         const cluster = await destroyed();
+        // The simulated clock runs ahead with each step of the earlier tests.
+        const day = Date.parse(copiesOn(cluster.host("m1"))[0].replace(/T.*/, "T12:00")) / 1000;
         for (const [days, left] of [
             [6, 1],
             [8, 0],
         ]) {
             cluster.shell(
                 "m1",
-                `CLOCK=$(date -d +${days}days +%s) bash $HOST_ROOT/scripts/step delete-retained --expired </dev/null`,
+                `CLOCK=${day + days * 86_400} bash $HOST_ROOT/scripts/step delete-retained --expired </dev/null`,
             );
             assert.equal(copiesOn(cluster.host("m1")).length, left);
             assert.equal(cluster.list("enabled").includes("m1.kubeadm-ha-retention.timer"), left > 0);
