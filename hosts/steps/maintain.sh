@@ -92,13 +92,14 @@ follow_containerd_settings
 if [ "$ROLE" = master ]; then
   maintain_control_plane
   forget_unused_encryption
-  mark_as_master kube
 fi
 # On adopted nodes, these stay as they are.
 if [ "${ADOPTED:-no}" != yes ]; then
   if [ "$ROLE" = worker ]; then
     follow_cas
     follow_given_certificate
+  else
+    mark_as_master kube
   fi
   follow_kubelet_settings
   follow_serving_certificate

@@ -150,4 +150,11 @@ describe("a master whose Node kubelet has created again gets its role back", () 
         await cluster.run(...stepsOf({ ...stacked(), kubeadm: { joinConfiguration } })("m1", "prepare", "maintain"));
         assert.match(cluster.read("nodes/m1"), /^worker /);
     });
+
+    it("but not by maintain in an adopted cluster, whose taints the settings do not know", async () => {
+        const cluster = await withoutNode();
+        cluster.shell("m1", "systemctl restart kubelet; echo ADOPTED=yes >>/etc/kubeadm-ha/host.conf");
+        await cluster.run(...onStacked("m1", "maintain"));
+        assert.match(cluster.read("nodes/m1"), /^worker /);
+    });
 });

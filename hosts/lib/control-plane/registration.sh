@@ -28,8 +28,9 @@ mark_as_master() {
   local masters
   ! grep -qs 'mark-control-plane$' /etc/kubeadm-ha/{kubeadm,join}.yaml || return 0 # in skipPhases
   masters=$("$1" --request-timeout=30s get nodes --selector node-role.kubernetes.io/control-plane --output name 2>>"$STEP_LOG") || return 0
-  ! grep -qxF "node/$NODE_NAME" <<<"$masters" && within 30 is_registered || return 0
+  ! grep -qxF "node/$NODE_NAME" <<<"$masters" || return 0
   local mark=(kubeadm init phase mark-control-plane --config /etc/kubeadm-ha/kubeadm.yaml)
   say "gives its Node the labels and taints of a master again"
-  run "${mark[@]}" || say "its Node could not be marked as a master, and takes any pod; run on this host: ${mark[*]}"
+  { within 30 is_registered && run "${mark[@]}"; } \
+    || say "its Node could not be marked as a master, and takes any pod; run on this host: ${mark[*]}"
 }
