@@ -7,6 +7,7 @@ import { pieceFolder } from "../toolchain/locate";
 import { projectFolder } from "../toolchain/projectState";
 import { suitePiece } from "./conformance/suite";
 import { longTest, longTests } from "./longTests";
+import { optionalInCi } from "./optionalStage";
 import { filesOf, groups, parts as partsOfScenarios } from "./scenarios";
 import { check, goModule, mocha, type Stage } from "./stages";
 import { git } from "./support/git";
@@ -61,7 +62,10 @@ const integration: Part[] = [
     { ...mocha("cluster", withoutLong("cluster")), ...withLab },
     { ...mocha("external-etcd", withoutLong("packages")), ...withLab },
     // npm test runs the same tests with a sample of the points.
-    ifTimeRemains(20, mocha("steps", stepTests, { env: { STEP_POINTS: "all" } })),
+    optionalInCi(mocha("steps", stepTests, { env: { STEP_POINTS: "all" } }), {
+        minutes: 20,
+        files: ["hosts", "components", "config", "test/steps", "test/support/steps"],
+    }),
 ];
 
 const previousBundle = `bundle@${earlierBundles[0].version}`;
@@ -81,6 +85,8 @@ const furtherPieces: Record<string, string[]> = {
     oldVersions: oldReleases.map(({ kubernetes }) => `bundle@${kubernetes}`),
     rhel: [previousBundle, "lab-rootfs-dnf"],
     newestVersion: [`bundle@${newestRelease.kubernetes}`],
+    snapshots: ["versitygw"],
+    snapshotsOfExternalEtcd: ["versitygw"],
     update: [previousBundle],
     upgrade: [previousBundle],
     upgradeExternalEtcd: [previousBundle],
@@ -144,22 +150,6 @@ export async function provideFor(parts: Part[]): Promise<void> {
         );
     }
     await ensure(...new Set(parts.flatMap(({ pieces = [] }) => pieces)));
-}
-
-/** Skips a stage that might not end before TESTS_DEADLINE, in seconds since 1970. Only .ci/run sets that. */
-function ifTimeRemains(minutes: number, { title, run }: Stage): Stage {
-    return {
-        title,
-        run: async () => {
-            if (Date.now() / 1000 + minutes * 60 > Number(process.env.TESTS_DEADLINE)) {
-                console.log(
-                    `Skipped, because less than ${minutes} minutes are left. Run: npm run test:integration -- ${title}`,
-                );
-                return { passed: 0, failed: 0, skipped: 1 };
-            }
-            return run();
-        },
-    };
 }
 
 /** @param program called only when the stage runs, because the program may have to be built first */

@@ -1,4 +1,7 @@
 import { execFileSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { projectFolder } from "../../toolchain/projectState";
 
 /** Runs git in the project, and returns its output. */
@@ -11,4 +14,16 @@ export function changedSince(commit: string, paths: string[]): string[] {
     return git("diff", "--name-only", commit, "--", ...paths)
         .split("\n")
         .filter(Boolean);
+}
+
+/** Changes with the files among these paths, committed or not. */
+export function digestOf(paths: string[]): string {
+    const hash = createHash("sha256");
+    for (const file of git("ls-files", "-co", "--exclude-standard", "--", ...paths)
+        .split("\n")
+        .sort()) {
+        const path = join(projectFolder, file);
+        hash.update(existsSync(path) ? `${file}\0${readFileSync(path)}\0` : "");
+    }
+    return hash.digest("hex").slice(0, 12);
 }

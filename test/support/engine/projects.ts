@@ -1,10 +1,9 @@
-import { createHash } from "node:crypto";
 import * as fs from "node:fs";
 import { join } from "node:path";
 import { cacheRoot } from "../../../toolchain/cache";
 import { projectFolder } from "../../../toolchain/projectState";
 import { productCode } from "../../productCode";
-import { git } from "../git";
+import { digestOf } from "../git";
 import { FreshClone, installIn } from "./freshClone";
 
 /** In place of a program's folder: a project as `init` writes it, with the packed and installed package. */
@@ -37,7 +36,10 @@ export function addPlugin(folder: string): void {
 export function usePackage(folder: string, commit?: string): void {
     // Not below the clone, whose node_modules would hide a missing dependency.
     const installations = join(cacheRoot(), "test-packages");
-    const installation = join(installations, commit ?? digestOfCode());
+    const installation = join(
+        installations,
+        commit ?? digestOf(["package.json", "tsconfig.json", "examples", ...productCode]),
+    );
     if (!fs.existsSync(installation)) {
         fs.mkdirSync(installations, { recursive: true });
         removeUnused(installations);
@@ -46,25 +48,6 @@ export function usePackage(folder: string, commit?: string): void {
     fs.utimesSync(installation, new Date(), new Date());
     fs.rmSync(join(folder, "node_modules"), { force: true });
     fs.symlinkSync(join(installation, "node_modules"), join(folder, "node_modules"));
-}
-
-function digestOfCode(): string {
-    const files = git(
-        "ls-files",
-        "-co",
-        "--exclude-standard",
-        "--",
-        "package.json",
-        "tsconfig.json",
-        "examples",
-        ...productCode,
-    );
-    const hash = createHash("sha256");
-    for (const file of files.split("\n").sort()) {
-        const path = join(projectFolder, file);
-        hash.update(fs.existsSync(path) ? `${file}\0${fs.readFileSync(path)}\0` : "");
-    }
-    return hash.digest("hex").slice(0, 12);
 }
 
 function install(installation: string, commit?: string): void {
