@@ -1,30 +1,21 @@
 import { strict as assert } from "node:assert";
-import type { ClusterConfig } from "../../config/schema/cluster";
-import { LabCluster } from "../support/lab/labCluster";
+import { OidcIssuer } from "../support/lab/oidcIssuer";
+import { cluster, describePart } from "../support/lab/parts";
 
-describe("profile of the CIS benchmark @long", function () {
-    this.timeout(1_800_000);
-    this.bail(true);
-
-    const masters = ["m1", "m2", "m3"];
-    const workers = ["w1"];
-    let cluster: LabCluster;
-
+describePart("profile of the CIS benchmark", { hosts: ["m1", "m2", "m3", "w1"] }, () => {
+    let issuer: OidcIssuer;
     before(async () => {
-        cluster = new LabCluster("cis");
-        await cluster.lab.up(["lb", ...masters, ...workers]);
-        declare({});
-        cluster.stack.upOrThrow();
+        issuer = await OidcIssuer.beside(cluster);
     });
-    after(() => cluster?.remove());
+    after(() => issuer?.stop());
 
-    it("is switched on without failed requests; then only the control that docs name fails", async () => {
+    it("is switched on with logins, without failed requests; then only the control that docs name fails", async () => {
         const before = failed();
         console.log(`      (without the profile: ${before.join(" ")})`);
         assert.ok(before.includes("1.2.15"));
-        declare({ profile: "cis" });
-        await cluster.underWrites(() => cluster.stack.upOrThrow());
-        await cluster.consistsOf(masters, workers);
+        await cluster.underWrites(() => cluster.up({ profile: "cis", oidc: [issuer.settings] }));
+        await cluster.hasItsHosts();
+        assert.equal(issuer.kubectl(cluster.stack.output("oidcKubeconfig"), "alice", "auth", "can-i", "*", "*"), "yes");
         assert.deepEqual(failed(), ["1.1.12"]);
         assert.equal(cluster.stack.cis("--accept", "1.1.12").status, 0);
         assert.deepEqual(cluster.stack.plan(), []);
@@ -47,21 +38,13 @@ describe("profile of the CIS benchmark @long", function () {
         );
     });
 
-    it("passes kubeadm's end-to-end suite", async () => {
-        const { status, output } = await cluster.kubeadmSuite("m2");
-        assert.equal(status, 0, output);
-    });
+    it("passes kubeadm's end-to-end suite", () => cluster.passesSuite());
 
     it("is switched off without failed requests", async () => {
-        declare({});
-        await cluster.underWrites(() => cluster.stack.upOrThrow());
+        await cluster.underWrites(() => cluster.up({ profile: undefined }));
         assert.ok(failed().includes("1.2.15"));
         assert.deepEqual(cluster.stack.plan(), []);
     });
-
-    function declare(changes: Partial<ClusterConfig>): void {
-        cluster.stack.configure({ cluster: cluster.config(masters, workers, changes) });
-    }
 
     /** Numbers of the controls that fail. */
     function failed(): string[] {

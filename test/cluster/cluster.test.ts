@@ -55,7 +55,7 @@ describe("cluster lifecycle", function () {
 
     before(async () => {
         cluster = new UserCluster("test");
-        await cluster.init(three, ["w1"]);
+        await cluster.init([...three, "w1"]);
     });
     after(() => cluster?.remove());
 

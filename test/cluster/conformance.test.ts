@@ -4,7 +4,7 @@ import { listCases, provideImages, runCases } from "../conformance/suite";
 import { cluster, describePart } from "../support/lab/parts";
 import { to } from "../support/lab/upgradeCluster";
 
-describePart("conformance", { version: to }, () => {
+describePart("conformance", { application: true, version: to }, () => {
     it("passes the subset of the conformance cases", async () => {
         const cases = subsetOf(listCases());
         assert.ok(cases.length >= 60, `only ${cases.length} cases`);

@@ -2,7 +2,7 @@ import { strict as assert } from "node:assert";
 import { cluster, describePart } from "../support/lab/parts";
 import { assertSecretIsReadable, createSecret, filesWith, keysInUse } from "../support/lab/secretsAtRest";
 
-describePart("encryption of data in etcd", {}, () => {
+describePart("encryption of data in etcd", { application: true }, () => {
     let snapshot: string;
 
     it("can be switched off", async () => {

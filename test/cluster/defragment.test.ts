@@ -1,5 +1,8 @@
-import { describeQuota } from "./etcdQuota";
+import { withQuota } from "../support/configs/etcdQuota";
+import { describePart } from "../support/lab/parts";
+import { testQuota } from "./etcdQuota";
 
-const masters = ["m1", "m2", "m3"];
+const hosts = ["m1", "m2", "m3"];
+const settings = (present) => ({ ...withQuota(present, 32), profile: undefined });
 
-describeQuota("a stacked etcd", { lab: "defrag", masters, members: masters });
+describePart("a stacked etcd", { hosts, settings }, () => testQuota(hosts));

@@ -1,14 +1,10 @@
-import { describeQuota } from "./etcdQuota";
+import { newestVersion } from "../../toolchain/kubernetes/releases";
+import { withQuota } from "../support/configs/etcdQuota";
+import { members, withExternalEtcd } from "../support/lab/externalEtcd";
+import { describePart } from "../support/lab/parts";
+import { testQuota } from "./etcdQuota";
 
-const members = ["e1", "e2", "e3"];
+const settings = (present) =>
+    withQuota({ ...present, etcd: { ...present.etcd, version: newestVersion.etcdImageTag } }, 32);
 
-describeQuota("an external etcd", {
-    lab: "defragext",
-    masters: ["m1"],
-    members,
-    etcd: ({ lab }) => ({
-        topology: "external",
-        hosts: members.map((name) => ({ name, host: lab.host(name).address })),
-        version: "3.7.0-0",
-    }),
-});
+describePart("an external etcd", withExternalEtcd(["m2", "w1"], settings), () => testQuota(members));

@@ -2,7 +2,9 @@ import { strict as assert } from "node:assert";
 import { cluster, describePart } from "../support/lab/parts";
 import { assertSecretIsReadable, createSecret, keysInUse } from "../support/lab/secretsAtRest";
 
-describePart("a new key for data in etcd, with interruptions and without failed requests", { masters: 2 }, () => {
+const needs = { application: true, hosts: ["m1", "m2", "w1", "w2"] };
+
+describePart("a new key for data in etcd, with interruptions and without failed requests", needs, () => {
     it("is refused if it skips a phase", () => {
         createSecret(cluster, "kept");
         cluster.upFails(

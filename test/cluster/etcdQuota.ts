@@ -1,15 +1,7 @@
 import { strict as assert } from "node:assert";
-import type { ClusterConfig } from "../../config/schema/cluster";
 import { withQuota } from "../support/configs/etcdQuota";
 import { defragmentOrThrow, fillEtcd } from "../support/lab/fullEtcd";
-import { LabCluster } from "../support/lab/labCluster";
-
-interface Topology {
-    lab: string;
-    masters: string[];
-    members: string[];
-    etcd?(cluster: LabCluster): ClusterConfig["etcd"];
-}
+import { cluster } from "../support/lab/parts";
 
 /** Comes before crictl on the PATH of steps, and lists the connections of etcd's clients when a defragmentation begins. */
 const watcher = `#!/bin/sh
@@ -17,90 +9,68 @@ case "$*" in *' defrag') ss --no-header --tcp --numeric --processes state establ
 exec /usr/local/bin/crictl "$@"
 `;
 
-/** The tests of an etcd with a small quota. Each continues from the previous one. */
-export function describeQuota(title: string, { lab, masters, members, etcd }: Topology): void {
-    describe(`${title} @long`, function () {
-        this.timeout(600_000);
-        let cluster: LabCluster;
+/** The tests of an etcd with a quota of 32 MiB. */
+export function testQuota(members: string[]): void {
+    it("is reported from 80 % of its quota on", async () => {
+        await fillEtcd(cluster, members[0], "history", 82);
+        assert.match(cluster.stack.status().output, /its etcd database uses \d\d % .*\n.*npx kubeadm-ha defragment/);
+    });
 
-        before(async () => {
-            cluster = new LabCluster(lab);
-            await cluster.lab.up([...new Set(["lb", ...masters, ...members])]);
-            upWithQuota(32);
-        });
-        after(() => cluster?.remove());
-
-        it("is reported from 80 % of its quota on", async () => {
-            await fillEtcd(cluster, members[0], "history", 82);
-            assert.match(cluster.stack.status().output, /its etcd database uses \d\d % .*\n.*npm run defragment/);
-        });
-
-        it("is defragmented without a failed request, and while no API server uses the member", async () => {
-            for (const member of members) {
-                await cluster.lab.ssh(member, "cd /usr/local/sbin && cat >crictl && chmod +x crictl", {
-                    stdin: watcher,
-                });
-            }
-            const leader = await leaderOf();
-            let output = "";
-            await cluster.underWrites(() => {
-                output = defragmentOrThrow(cluster);
+    it("is defragmented without a failed request, and while no API server uses the member", async () => {
+        for (const member of members) {
+            await cluster.lab.ssh(member, "cd /usr/local/sbin && cat >crictl && chmod +x crictl", {
+                stdin: watcher,
             });
-            const rows = [...output.matchAll(/^(\w+) +\d+ MiB +\d+ MiB +(\d+) % of 32 MiB/gm)];
-            assert.deepEqual(
-                rows.map(([, name, percent]) => [name, Number(percent) < 50]),
-                [...members.filter((name) => name !== leader), leader].map((name) => [name, true]),
-                output,
-            );
-            for (const member of members) {
-                const { stdout } = await cluster.lab.ssh(member, "rm /usr/local/sbin/crictl && cat /root/clients");
-                const others = masters.filter((name) => name !== member);
-                for (const client of [
-                    "kube-apiserver",
-                    ...others.map((name) => `${cluster.lab.host(name).address}:`),
-                ]) {
-                    assert.ok(!stdout.includes(client), `${client} uses ${member}:\n${stdout}`);
-                }
-            }
-        });
-
-        it("accepts writes again after the alarm NOSPACE and a defragmentation", async () => {
-            await fillEtcd(cluster, members[0], "history");
-            assert.throws(() => cluster.kubectl("create", "configmap", "first"), /database space exceeded/);
-            assert.match(defragmentOrThrow(cluster), /has cleared the alarm NOSPACE/);
-            cluster.kubectl("create", "configmap", "first");
-        });
-
-        it("gets a higher quota from 'pulumi up' while its data fills it", async () => {
-            await fillEtcd(cluster, members[0], "data");
-            assert.throws(() => cluster.kubectl("create", "configmap", "second"), /database space exceeded/);
-            upWithQuota(128);
-            cluster.kubectl("create", "configmap", "second");
-            const { hosts } = JSON.parse(cluster.stack.command("status", "--json").stdout);
-            assert.deepEqual(
-                hosts.flatMap(({ etcd }: { etcd?: { quota: number; alarm?: string } }) =>
-                    etcd ? [etcd.alarm ?? etcd.quota] : [],
-                ),
-                members.map(() => 128 * 1024 ** 2),
-            );
-            assert.deepEqual(cluster.readyNodes(), masters);
-            assert.deepEqual(cluster.stack.plan(), []);
-        });
-
-        function upWithQuota(mebibytes: number): void {
-            const config = cluster.config(masters, [], etcd ? { etcd: etcd(cluster) } : {});
-            cluster.stack.configure({ cluster: withQuota(config, mebibytes) });
-            cluster.stack.upOrThrow();
         }
-
-        async function leaderOf(): Promise<string | undefined> {
-            for (const member of members) {
-                const { stdout } = await cluster.lab.ssh(member, "curl --silent http://127.0.0.1:2381/metrics");
-                if (stdout.includes("\netcd_server_is_leader 1")) {
-                    return member;
-                }
+        const leader = await leaderOf();
+        let output = "";
+        await cluster.underWrites(() => {
+            output = defragmentOrThrow(cluster);
+        });
+        const rows = [...output.matchAll(/^(\w+) +\d+ MiB +\d+ MiB +(\d+) % of 32 MiB/gm)];
+        assert.deepEqual(
+            rows.map(([, name, percent]) => [name, Number(percent) < 50]),
+            [...members.filter((name) => name !== leader), leader].map((name) => [name, true]),
+            output,
+        );
+        for (const member of members) {
+            const { stdout } = await cluster.lab.ssh(member, "rm /usr/local/sbin/crictl && cat /root/clients");
+            const others = cluster.masters.filter((name) => name !== member);
+            for (const client of ["kube-apiserver", ...others.map((name) => `${cluster.lab.host(name).address}:`)]) {
+                assert.ok(!stdout.includes(client), `${client} uses ${member}:\n${stdout}`);
             }
-            return undefined;
         }
     });
+
+    it("accepts writes again after the alarm NOSPACE and a defragmentation", async () => {
+        await fillEtcd(cluster, members[0], "history");
+        assert.throws(() => cluster.kubectl("create", "configmap", "first"), /database space exceeded/);
+        assert.match(defragmentOrThrow(cluster), /has cleared the alarm NOSPACE/);
+        cluster.kubectl("create", "configmap", "first");
+    });
+
+    it("gets a higher quota from 'pulumi up' while its data fills it", async () => {
+        await fillEtcd(cluster, members[0], "data");
+        assert.throws(() => cluster.kubectl("create", "configmap", "second"), /database space exceeded/);
+        cluster.up(withQuota(cluster.settings, 512));
+        cluster.kubectl("create", "configmap", "second");
+        const { hosts } = JSON.parse(cluster.stack.command("status", "--json").stdout);
+        assert.deepEqual(
+            hosts.flatMap(({ etcd }: { etcd?: { quota: number; alarm?: string } }) =>
+                etcd ? [etcd.alarm ?? etcd.quota] : [],
+            ),
+            members.map(() => 512 * 1024 ** 2),
+        );
+        await cluster.isSettled();
+    });
+
+    async function leaderOf(): Promise<string | undefined> {
+        for (const member of members) {
+            const { stdout } = await cluster.lab.ssh(member, "curl --silent http://127.0.0.1:2381/metrics");
+            if (stdout.includes("\netcd_server_is_leader 1")) {
+                return member;
+            }
+        }
+        return undefined;
+    }
 }

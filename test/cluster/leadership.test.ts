@@ -1,7 +1,8 @@
 import { strict as assert } from "node:assert";
 import { type LoadReport, underLoad } from "../support/clients/load";
-import { LabCluster } from "../support/lab/labCluster";
+import { cluster, describePart } from "../support/lab/parts";
 
+const masters = ["m1", "m2", "m3"];
 const moves = 30;
 
 /** Moves the leadership with hosts/lib/etcd/leadership.sh. A step stops the leader's API server before; this pauses it. */
@@ -15,20 +16,7 @@ const handOver = (overridden: string) => `
     pkill -STOP kube-apiserver
     move_leadership_away`;
 
-describe("etcd leadership transfer @long", function () {
-    this.timeout(900_000);
-
-    const masters = ["m1", "m2", "m3"];
-    let cluster: LabCluster;
-
-    before(async () => {
-        cluster = new LabCluster("leader");
-        await cluster.lab.up(["lb", ...masters]);
-        cluster.stack.configure({ cluster: cluster.config(masters, []) });
-        cluster.stack.upOrThrow();
-    });
-    after(() => cluster?.remove());
-
+describePart("etcd leadership transfer", { hosts: masters }, () => {
     it("loses none of the writes that members forward to the leader", async () => {
         const byEtcd = lostIn(await underMoves("hold_back_writes() { :; }"));
         const byUs = lostIn(await underMoves(""));

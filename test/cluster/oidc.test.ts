@@ -1,42 +1,29 @@
 import { strict as assert } from "node:assert";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { ClusterConfig } from "../../config/schema/cluster";
-import { LabCluster } from "../support/lab/labCluster";
 import { OidcIssuer } from "../support/lab/oidcIssuer";
+import { cluster, describePart } from "../support/lab/parts";
 import { freePort } from "../support/port";
 
-describe("logins with OpenID Connect @long", function () {
-    this.timeout(900_000);
-    this.bail(true);
-
+describePart("logins with OpenID Connect", { hosts: ["m1"], settings: () => ({ profile: undefined }) }, () => {
     const whoAmI = ["auth", "whoami", "--output=jsonpath={.status.userInfo.username} {.status.userInfo.groups}"];
     const mayAll = ["auth", "can-i", "*", "*"];
     const listSecrets = ["get", "secrets"];
-    let cluster: LabCluster;
     let issuer: OidcIssuer;
     let behindProxy: OidcIssuer;
     let closed: string;
     let kubeconfig: string;
 
     before(async () => {
-        cluster = new LabCluster("oidc");
-        await cluster.lab.up(["lb", "m1"]);
         [issuer, behindProxy] = await Promise.all([
             OidcIssuer.beside(cluster),
             OidcIssuer.beside(cluster, "login.lab.test"),
         ]);
         closed = `https://${cluster.lab.subnet}.1:${await freePort(`${cluster.lab.subnet}.1`)}`;
-        declare({});
-        cluster.stack.upOrThrow();
     });
-    after(async () => {
-        await Promise.all([issuer?.stop(), behindProxy?.stop()]);
-        await cluster?.remove();
-    });
+    after(() => Promise.all([issuer?.stop(), behindProxy?.stop()]));
 
     it("lets administrators log in to a running cluster, with a kubeconfig without secrets", () => {
-        declareIssuers({ adminGroups: ["platform", "on call"] });
-        cluster.stack.upOrThrow();
+        upWithIssuers({ adminGroups: ["platform", "on call"] });
         kubeconfig = cluster.stack.pulumi(["stack", "output", "oidcKubeconfig"]).output;
         assert.doesNotMatch(kubeconfig, /\[secret\]|client-key/);
         assert.equal(as("alice", ...whoAmI), 'oidc:alice@example.com ["oidc:platform","system:authenticated"]');
@@ -71,8 +58,7 @@ describe("logins with OpenID Connect @long", function () {
 
     it("takes the rights from a removed group, without a restart", async () => {
         const before = await apiServer();
-        declareIssuers({});
-        cluster.stack.upOrThrow();
+        upWithIssuers({});
         assert.match(as("bob", ...listSecrets), /Forbidden/);
         assert.equal(as("alice", ...mayAll), "yes");
         assert.equal(await apiServer(), before);
@@ -82,8 +68,7 @@ describe("logins with OpenID Connect @long", function () {
         const before = await apiServer();
         const token = await issuer.token("alice", "wiki");
         await Promise.all([issuer.stop(), behindProxy.stop()]);
-        declareIssuers({ audiences: ["kubernetes", "wiki"] }, "cis");
-        cluster.stack.upOrThrow();
+        upWithIssuers({ audiences: ["kubernetes", "wiki"] }, "cis");
         assert.notEqual(await apiServer(), before);
         assert.equal(cluster.kubectl(...mayAll), "yes");
         assert.match(withToken(token, ...listSecrets), /Unauthorized/);
@@ -102,22 +87,21 @@ describe("logins with OpenID Connect @long", function () {
     });
 
     it("removes the logins, the groups' rights and the output with the setting", async () => {
-        declare({ profile: "cis" });
-        cluster.stack.upOrThrow();
+        cluster.up({ oidc: undefined, kubeadm: cluster.config([], []).kubeadm });
         assert.match(as("alice", ...listSecrets), /Unauthorized/);
         assert.doesNotMatch(cluster.kubectl("get", "clusterrolebindings", "--output=json"), /oidc:/);
         assert.doesNotMatch(cluster.stack.pulumi(["stack", "output", "--json"]).output, /oidcKubeconfig/);
         assert.equal(await anonymous("/version"), "401");
     });
 
-    function declareIssuers(changes: Partial<OidcIssuer["settings"]>, profile?: "cis"): void {
+    function upWithIssuers(changes: Partial<OidcIssuer["settings"]>, profile?: "cis"): void {
         const { kubeadm } = cluster.config(["m1"], []);
         // As in docs/oidc.md.
         const extraEnvs = [
             { name: "HTTPS_PROXY", value: behindProxy.proxy },
             { name: "NO_PROXY", value: "0.0.0.0/0,::/0,.svc,.cluster.local" },
         ];
-        declare({
+        cluster.up({
             profile,
             oidc: [
                 { ...issuer.settings, ...changes },
@@ -127,10 +111,6 @@ describe("logins with OpenID Connect @long", function () {
             ],
             kubeadm: { ...kubeadm, clusterConfiguration: { apiServer: { extraEnvs } } },
         });
-    }
-
-    function declare(changes: Partial<ClusterConfig>): void {
-        cluster.stack.configure({ cluster: cluster.config(["m1"], [], changes) });
     }
 
     function as(account: Parameters<OidcIssuer["token"]>[0], ...args: string[]): string {

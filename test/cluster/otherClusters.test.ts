@@ -1,7 +1,8 @@
 import { strict as assert } from "node:assert";
 import type { ClusterConfig } from "../../config/schema/cluster";
+import { installed } from "../support/engine/projects";
 import { TestStack } from "../support/engine/stack";
-import { LabCluster } from "../support/lab/labCluster";
+import { cluster, describePart } from "../support/lab/parts";
 import { testImage } from "../support/lab/testImage";
 
 /** User's pod on a master whose containers have the same names as those of the control plane. */
@@ -16,33 +17,20 @@ spec:
     - { <<: *sleeper, name: kube-apiserver }
 `;
 
-/** Each \`it\` continues from the previous one. */
-describe("hosts that belong to another cluster @long", function () {
-    this.timeout(600_000);
-    this.bail(true);
-
-    let cluster: LabCluster;
+describePart("hosts that belong to another cluster", { hosts: ["m1", "w1"] }, () => {
     /** Copy of the stack's file: the same hosts, but a different state. */
     let copy: TestStack;
-    before(async () => {
-        cluster = new LabCluster("others");
-        copy = new TestStack("copy");
-        await cluster.lab.up(["lb", "m1", "w1"]);
-        declare(["m1"], ["w1"]);
-        cluster.stack.upOrThrow();
-        await cluster.consistsOf(["m1"], ["w1"]);
+    before(() => {
+        copy = new TestStack("copy", installed);
     });
-    after(async () => {
-        copy?.remove();
-        await cluster?.remove();
-    });
+    after(() => copy?.remove());
 
     it("refuses a copied stack because of its cluster ID, even with 'reset: true'", async () => {
         const before = await traces();
         const config = cluster.config(["m1"], ["w1"]);
         const reset = (hosts: ClusterConfig["masters"] = []) => hosts.map((host) => ({ ...host, reset: true }));
         copy.configure({ cluster: { ...config, masters: reset(config.masters), workers: reset(config.workers) } });
-        const { status, output } = copy.up();
+        const { status, output } = copy.up("--continue-on-error");
         assert.notEqual(status, 0);
         assert.match(
             output,
@@ -64,7 +52,7 @@ describe("hosts that belong to another cluster @long", function () {
     it("recognizes a load balancer of version 0.1.0 by its CA, and does not change it", async () => {
         await cluster.lab.ssh("lb", "mv /var/lib/kubeadm-ha/cluster-id /root");
         const before = await traces();
-        const { output } = copy.up();
+        const { output } = copy.up("--continue-on-error");
         assert.match(
             output,
             /lb: step install-load-balancer failed: this host is the load balancer of another cluster/,
@@ -78,23 +66,20 @@ describe("hosts that belong to another cluster @long", function () {
         cluster.apply(nestedControlPlane);
         cluster.kubectl("wait", "--for=condition=Ready", "pod/nested", "--timeout=60s");
         const apiServer = { extraArgs: [{ name: "profiling", value: "false" }] };
-        const { kubeadm } = cluster.config([], []);
-        declare(["m1"], ["w1"], { kubeadm: { ...kubeadm, clusterConfiguration: { apiServer } } });
-        cluster.stack.upOrThrow();
+        cluster.up(cluster.kubeadmWith({ clusterConfiguration: { apiServer } }));
         const restarts = "--output=jsonpath={.status.containerStatuses[*].restartCount}";
         assert.equal(cluster.kubectl("get", "pod", "nested", restarts), "0 0");
+        cluster.kubectl("delete", "pod", "nested", "--now");
     });
 
     it("refuses to turn a worker directly into a master", async () => {
-        const { kubeadm } = cluster.config([], []);
-        const apiServer = { extraArgs: [{ name: "profiling", value: "false" }] };
-        declare(["m1", "w1"], [], { kubeadm: { ...kubeadm, clusterConfiguration: { apiServer } } });
-        const { output } = cluster.stack.up();
-        assert.match(
-            output,
+        const { masters, workers } = cluster.settings;
+        cluster.upFails(
+            { masters: [...masters, ...workers], workers: [] },
             /w1: step prepare failed: this host is a worker of the cluster, and the configuration makes it a master/,
         );
-        assert.deepEqual(cluster.readyNodes(), ["m1", "w1"]);
+        cluster.up();
+        await cluster.hasItsHosts();
     });
 
     /** Everything that a change would affect: nginx's file and settings, running services, and the cluster's nodes. */
@@ -106,9 +91,5 @@ describe("hosts that belong to another cluster @long", function () {
             async ([name, command]) => (await cluster.lab.ssh(name, command)).stdout,
         );
         return [...(await Promise.all(shown)), ...cluster.readyNodes()];
-    }
-
-    function declare(masters: string[], workers: string[], changes: Partial<ClusterConfig> = {}): void {
-        cluster.stack.configure({ cluster: cluster.config(masters, workers, changes) });
     }
 });

@@ -1,7 +1,7 @@
 import { strict as assert } from "node:assert";
 import { cluster, describePart } from "../support/lab/parts";
 
-describePart("a cluster that is restored from a snapshot", {}, () => {
+describePart("a cluster that is restored from a snapshot", { application: true }, () => {
     it("has the snapshot's objects, and the application's data", async () => {
         const snapshot = cluster.stack.takeSnapshot();
         cluster.kubectl("create", "configmap", "later");

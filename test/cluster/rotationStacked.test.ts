@@ -7,7 +7,12 @@ import { to } from "../support/lab/upgradeCluster";
 /** Folder on m1 with a copy of the first PKI, for the last tests. */
 const old = "/root/old-pki";
 
-const needs = { masters: 3, version: to, settings: withServingCertificates };
+const needs = {
+    application: true,
+    hosts: ["m1", "m2", "m3", "w1", "w2"],
+    version: to,
+    settings: withServingCertificates,
+};
 
 describePart("rotation of the CAs and the service-account key", needs, () => {
     const publishedCa = () => cluster.kubectl("get", "configmap", "kube-root-ca.crt", "-o=jsonpath={.data.*}");

@@ -1,17 +1,13 @@
 import { strict as assert } from "node:assert";
 import { readFileSync } from "node:fs";
 import { secretsIn, secretsOf } from "../support/lab/clusterSecrets";
-import { LabCluster } from "../support/lab/labCluster";
+import { cluster, describePart } from "../support/lab/parts";
 import { ProcessWatch } from "../support/lab/processWatch";
 
 /** Files in which kubeadm itself stores private keys and kubeconfigs, and the API server's file with encryption keys. */
 const kubeadmsOwn = /^\/etc\/kubernetes\/(pki\/((etcd\/)?[a-z-]+\.key|kubeadm-ha-encryption\.yaml)|[a-z-]+\.conf)$/;
 
-describe("secrets @long", function () {
-    this.timeout(600_000);
-    this.bail(true);
-
-    let cluster: LabCluster;
+describePart("secrets", { hosts: ["m1", "w1"], creates: true }, () => {
     let processes: string;
     let secrets: Map<string, string[]>;
     const said: string[] = [];
@@ -21,12 +17,11 @@ describe("secrets @long", function () {
         file: "canary-in-a-file",
     };
 
-    before(async () => {
-        cluster = new LabCluster("secrets");
-        await cluster.lab.up(["lb", "m1", "m2", "w1"]);
+    it("finds all keys and the passphrase while a cluster is created, grows and shrinks", async () => {
+        await cluster.lab.up(["m2"]);
         const watch = await ProcessWatch.start(cluster.stack.folder);
-        for (const masters of [["m1"], ["m1", "m2"], ["m2"]]) {
-            cluster.stack.configure({ cluster: cluster.config(masters, ["w1"]) });
+        for (const entries of [{}, { m2: {} }, { m1: null }]) {
+            cluster.change(cluster.hostsWith(entries));
             said.push(cluster.stack.upOrThrow("--diff", "--debug").output);
         }
         await cluster.lab.ssh("w1", `env SEEN=${canary.environment} bash -c 'sleep 1; : ${canary.argv}'`);
@@ -34,13 +29,10 @@ describe("secrets @long", function () {
         const seen = await watch.stop();
         processes = seen.processes;
         secrets = secretsOf(cluster, seen.stepFiles);
+        // Three CAs, service accounts and administrator: three encodings each. Four keys that steps use, and the last
+        // run's unused keys for two joins. The key that encrypts data in etcd. SSH key and passphrase.
+        assert.equal(secrets.size, 5 * 3 + 4 + 2 + 1 + 2);
     });
-    after(() => cluster?.remove());
-
-    it("finds all keys and the passphrase that the next tests search for", () =>
-        // Three CAs, service accounts and administrator: three encodings each. Four keys that steps use. The key that
-        // encrypts data in etcd. SSH key and passphrase.
-        assert.equal(secrets.size, 5 * 3 + 4 + 1 + 2));
 
     it("records command lines and environments of processes on hosts", () => {
         assert.ok(processes.includes(canary.argv));
@@ -118,9 +110,7 @@ describe("secrets @long", function () {
         ].map((words) => `kubectl --kubeconfig /etc/kubernetes/kubelet.conf --request-timeout=20s ${words} 2>&1; true`);
         const before = await cluster.lab.ssh("w1", get);
         assert.match(before.stdout, /^w1 /m);
-        const { pki, ...config } = cluster.config(["m2"], ["w1"]);
-        cluster.stack.configure({ cluster: { ...config, pki: { ...pki, revoked: ["w1"] } } });
-        const { output } = cluster.stack.upOrThrow();
+        const output = cluster.up({ pki: { revoked: ["w1"] } });
         assert.match(output, /replace these Secrets, which pods of w1 could read: .*default\/of-a-pod/);
         for (const request of [get, watch, sign, token]) {
             const { stdout } = await cluster.lab.ssh("w1", request);

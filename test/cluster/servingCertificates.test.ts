@@ -1,48 +1,34 @@
-import { strict as assert } from "node:assert";
-import { showsLogs, withServingCertificates } from "../support/configs/servingCertificates";
-import { LabCluster } from "../support/lab/labCluster";
+import { showsLogs } from "../support/configs/servingCertificates";
+import { cluster, describePart } from "../support/lab/parts";
 
-describe("kubelet serving certificates signed by the cluster @long", function () {
-    this.timeout(1_200_000);
-    this.bail(true);
+// With the profile, kubelets ask for these certificates, and API servers accept no others.
+const needs = { hosts: ["m1", "w1", "w2"], settings: () => ({ profile: "cis" as const }) };
 
-    const masters = ["m1", "m2"];
-    const renewalClock =
-        "urn:pulumi:serving::kubeadm-ha::kubeadm:index:KubeadmCluster$kubeadm:index:Pki$tls:index/selfSignedCert:SelfSignedCert::serving-pki-renewal";
-    let cluster: LabCluster;
-
-    before(async () => {
-        cluster = new LabCluster("serving");
-        await cluster.lab.up(["lb", ...masters, "w1", "w2"]);
-        declare(["w1"]);
-        cluster.stack.upOrThrow();
-        await cluster.consistsOf(masters, ["w1"]);
-    });
-    after(() => cluster?.remove());
-
-    it("issues serving certificates when it creates the cluster", () => {
-        for (const node of [...masters, "w1"]) {
-            showsLogs(cluster, node);
-        }
+describePart("kubelet serving certificates signed by the cluster", needs, () => {
+    it("are issued when the cluster is created", async () => {
+        await cluster.lab.ssh("m1", "grep kubelet-certificate-authority /etc/kubernetes/manifests/kube-apiserver.yaml");
+        allShowLogs();
+        await cluster.isSettled();
     });
 
-    it("plans no changes for the same configuration", () => assert.deepEqual(cluster.stack.plan(), []));
+    it("are issued to new nodes", async () => {
+        await cluster.keepOnly(["m1", "w3"]);
+        cluster.up();
+        await cluster.hasItsHosts();
+        allShowLogs();
+    });
 
-    it("issues serving certificates to new nodes, and replaces deleted ones", async () => {
-        declare(["w1", "w2"]);
-        cluster.stack.upOrThrow();
-        await cluster.consistsOf(masters, ["w1", "w2"]);
-        showsLogs(cluster, "w2");
-        for (const node of ["m2", "w1"]) {
+    it("are replaced if they were deleted", async () => {
+        for (const node of ["m1", "w3"]) {
             await cluster.lab.ssh(node, "rm /var/lib/kubelet/pki/kubelet-server-*; systemctl restart kubelet");
         }
-        cluster.stack.upOrThrow("--replace", renewalClock);
-        for (const node of [...masters, "w1", "w2"]) {
-            showsLogs(cluster, node);
-        }
+        cluster.renewCertificates();
+        allShowLogs();
     });
 
-    function declare(workers: string[]): void {
-        cluster.stack.configure({ cluster: withServingCertificates(cluster.config(masters, workers)) });
+    function allShowLogs(): void {
+        for (const node of [...cluster.masters, ...cluster.workers]) {
+            showsLogs(cluster, node);
+        }
     }
 });

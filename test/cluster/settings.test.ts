@@ -20,7 +20,7 @@ const wanted = merge(ownAuditLog("Metadata"), {
     patches: { "kube-scheduler+merge.yaml": 'metadata: { annotations: { example.com/patched: "yes" } }\n' },
 });
 
-describePart("changing settings of an existing cluster", {}, () => {
+describePart("changing settings of an existing cluster", { application: true }, () => {
     let original: typeof cluster.settings;
     before(() => {
         original = cluster.settings;

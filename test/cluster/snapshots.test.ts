@@ -1,38 +1,30 @@
 import { strict as assert } from "node:assert";
-import { rmSync } from "node:fs";
-import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { LabCluster } from "../support/lab/labCluster";
+import { cluster, describePart } from "../support/lab/parts";
 import { S3Server } from "../support/lab/s3Server";
 
-describe("snapshots in S3 @long", function () {
-    this.timeout(900_000);
-    this.bail(true);
-
-    let cluster: LabCluster;
+describePart("snapshots in S3", { hosts: ["m1", "w1"] }, () => {
     let server: S3Server;
+    /** Of the latest snapshot. */
+    let name: string;
 
-    before(async () => {
-        cluster = new LabCluster("snapshots");
-        await cluster.lab.up(["lb", "m1", "m2", "m3", "w1", "e1"]);
-        server = await S3Server.start(cluster.lab, "e1");
-    });
-    after(() => cluster?.remove());
-
-    it("need the right secret", () => {
-        declare(["m1"], "wrong");
-        assert.match(
-            cluster.stack.up().output,
+    it("need the right secret", async () => {
+        await cluster.lab.up(["lb2"]);
+        server = await S3Server.start(cluster.lab, "lb2");
+        const snapshots = { s3: server.settings };
+        cluster.secrets.s3SecretAccessKey = "wrong";
+        cluster.upFails(
+            { snapshots },
             /a test object cannot be stored at http.*, bucket snapshots: SignatureDoesNotMatch/,
         );
-        declare(["m1"]);
-        cluster.stack.upOrThrow();
+        cluster.secrets.s3SecretAccessKey = server.secretAccessKey;
+        cluster.up({ snapshots });
     });
 
     it("are encrypted, and a changed byte is noticed", async () => {
         cluster.kubectl("create", "secret", "generic", "kept", "--from-literal=word=unmistakable");
-        const name = cluster.stack.takeSnapshot();
-        const file = `snapshots/${name}.tar.gz.age`;
+        name = cluster.stack.takeSnapshot();
+        const file = `${cluster.stack.name}/${name}.tar.gz.age`;
         assert.equal(await server.inBucket(`grep -rlaE 'unmistakable|kube-system' . | wc -l`), "0");
         assert.match(await server.inBucket(`head -c 21 ${file}`), /^age-encryption.org\/v1/);
 
@@ -62,7 +54,7 @@ describe("snapshots in S3 @long", function () {
             await cluster.stack.interrupted("snapshot", [], "saves a snapshot of etcd", losePower(seconds));
             await cluster.consistsOf(["m1"], ["w1"]);
         }
-        const name = cluster.stack.takeSnapshot();
+        name = cluster.stack.takeSnapshot();
         const { stdout } = await cluster.lab.ssh(
             "m1",
             `cd /var/lib/kubeadm-ha/snapshots && ls *.tmp; for file in *.db; do grep -q "$(sha256sum <$file | cut -c1-64)" "\${file%.db}.conf" || echo damaged $file; done`,
@@ -71,40 +63,24 @@ describe("snapshots in S3 @long", function () {
         cluster.kubectl("delete", "configmap", "numbers");
         const restore = ["--snapshot", name, "--yes"];
         await cluster.stack.interrupted("recover", restore, "replaces etcd's data", losePower(1.5));
-        const { status, output } = cluster.stack.restore(name);
-        assert.equal(status, 0, output);
+        cluster.recover("--snapshot", name);
         assert.equal(cluster.kubectl("get", "configmap", "numbers", "--output=jsonpath={.data.last}"), "1");
         cluster.stack.upOrThrow("--refresh");
     });
 
     it("bring the cluster back after all of its hosts were lost", async () => {
-        const name = /\d{4}-\S+(?=\.tar\.gz\.age)/.exec(await server.inBucket("ls snapshots"))?.[0] ?? "";
-        const namespace = () => cluster.kubectl("get", "namespace", "kube-system", "--output=jsonpath={.metadata.uid}");
-        const former = namespace();
+        const uid = cluster.uid();
         assert.match(cluster.stack.forgetLostCluster().output, /The cluster is not lost/);
-        for (const host of ["lb", "m1", "w1"]) {
-            await cluster.lab.crash(host);
-            rmSync(join(cluster.lab.folder, "hosts", host), { recursive: true });
-        }
-        const { status, output } = cluster.stack.forgetLostCluster();
-        assert.equal(status, 0, output);
+        await cluster.lose("lb", "m1", "w1");
+        cluster.recover("--all-lost");
 
         await cluster.lab.up(["lb", "w1"]);
-        declare(["m2", "m3"]);
-        cluster.stack.upOrThrow();
-        const restored = cluster.stack.restore(name);
-        assert.equal(restored.status, 0, restored.output);
-        assert.equal(namespace(), former);
+        await cluster.keepOnly(["m2", "m3", "w1"]);
+        cluster.up();
+        cluster.recover("--snapshot", name);
+        assert.equal(cluster.uid(), uid);
         cluster.stack.upOrThrow("--refresh");
-        await cluster.consistsOf(["m2", "m3"], ["w1"]);
+        await cluster.isSettled();
         assert.equal(cluster.kubectl("get", "secret", "kept", "--output=jsonpath={.data.word}"), "dW5taXN0YWthYmxl");
-        assert.deepEqual(cluster.stack.plan(), []);
     });
-
-    function declare(masters: string[], s3SecretAccessKey = server.secretAccessKey): void {
-        cluster.stack.configure({
-            cluster: cluster.config(masters, ["w1"], { snapshots: { s3: server.settings } }),
-            secrets: { s3SecretAccessKey },
-        });
-    }
 });

@@ -5,7 +5,9 @@ import { from } from "../support/lab/upgradeCluster";
 
 const lastRelease = "147d3df";
 
-describePart("update of kubeadm-ha from its last release", { createdBy: lastRelease, version: from }, () => {
+const needs = { application: true, createdBy: lastRelease, version: from };
+
+describePart("update of kubeadm-ha from its last release", needs, () => {
     it("keeps the Nodes and the application's pods, without failed requests", async () => {
         const nodes = () => cluster.kubectl("get", "nodes", "--output=jsonpath={.items[*].metadata.uid}");
         const before = [nodes(), cluster.application.containers()];

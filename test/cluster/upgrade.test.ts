@@ -14,7 +14,9 @@ import { atVersion, from, to } from "../support/lab/upgradeCluster";
 const local = { extraArgs: [{ name: "snapshot-count", value: "5000" }], peerCertSANs: ["member.example.com"] };
 const ofEtcd = { clusterConfiguration: { etcd: { local } } };
 
-describePart("upgrade of three masters and two workers", { masters: 3, version: from }, () => {
+const needs = { application: true, hosts: ["m1", "m2", "m3", "w1", "w2"], version: from };
+
+describePart("upgrade of three masters and two workers", needs, () => {
     const nodes = () => [...cluster.masters, ...cluster.workers];
     const gateCalls = () => join(cluster.stack.folder, "calls");
 

@@ -3,7 +3,9 @@ import { cluster, describePart } from "../support/lab/parts";
 import { takesTurns } from "../support/lab/takesTurns";
 import { atVersion, earlierVersion, etcdBetween, etcdBetweenTag, from, to } from "../support/lab/upgradeCluster";
 
-describePart("upgrades that stop and are taken back", { masters: 3, version: from }, () => {
+const needs = { application: true, hosts: ["m1", "m2", "m3", "w1", "w2"], version: from };
+
+describePart("upgrades that stop and are taken back", needs, () => {
     it("refuses an upgrade if the new version does not have an argument, before any master changes", async () => {
         // As a setting, it would cost two restarts of each master.
         const file = "kube-controller-manager.yaml";

@@ -3,25 +3,17 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Finding } from "../../cli/findings";
-import { projectFolder } from "../../toolchain/projectState";
 import type { Run } from "../support/engine/stack";
-import { LabCluster } from "../support/lab/labCluster";
+import { cluster, describePart } from "../support/lab/parts";
 
-describe("proof of the pod network @long", function () {
-    this.timeout(300_000);
-    this.bail(true);
-
-    let cluster: LabCluster;
+describePart("proof of the pod network", { hosts: ["m1", "w1", "w2"], creates: true }, () => {
     const inSystem = (...args: string[]): string => cluster.kubectl("--namespace=kube-system", ...args);
 
     before(async () => {
-        cluster = new LabCluster("verify");
-        await cluster.lab.up(["lb", "m1", "w1", "w2"]);
         // Or kubelet's connections would hang when the MTU is lowered, and no pod would start.
         await cluster.lab.ssh("w2", `ip route change ${cluster.lab.subnet}.0/24 dev eth0 proto kernel advmss 1360`);
-        cluster.stack.configure({ cluster: cluster.config(["m1"], ["w1", "w2"], { profile: "cis" }) });
+        cluster.change({ profile: "cis" });
     });
-    after(() => cluster?.remove());
 
     it("is preceded by 'check', which warns of what pods would lack", async () => {
         const rule = "FORWARD --jump REJECT";
@@ -97,6 +89,8 @@ describe("proof of the pod network @long", function () {
         cluster.kubectl("cordon", "w1");
         cluster.kubectl("taint", "node", "w2", "example.com/only=some:NoExecute");
         assertPasses();
+        cluster.kubectl("uncordon", "w1");
+        cluster.kubectl("taint", "node", "w2", "example.com/only-");
         for (const node of ["m1", "w1", "w2"]) {
             await cluster.lab.ssh(
                 node,
@@ -106,11 +100,7 @@ describe("proof of the pod network @long", function () {
     });
 
     function assertPasses(): void {
-        const started = Date.now();
-        const { status, output } = cluster.stack.verify("--wait=120");
-        console.log(`      (took ${((Date.now() - started) / 1000).toFixed(1)} s)`);
-        assert.equal(status, 0, output);
-        assert.equal(output.match(/^\w+( +ok){4}$/gm)?.length, 3, output);
+        cluster.passesVerify();
         assert.equal(objects(), "");
     }
 
@@ -127,18 +117,8 @@ describe("proof of the pod network @long", function () {
     /** The probes go on for a minute, because DNS is dead. Returns the exit status. */
     async function endedWhileProbing(signal: NodeJS.Signals): Promise<number | null> {
         const { stack } = cluster;
-        const args = [
-            "--require=tsx/cjs",
-            "cli/main.ts",
-            "verify",
-            "--wait=60",
-            "--stack",
-            stack.name,
-            "--cwd",
-            stack.programFolder,
-        ];
-        const run = spawn(process.execPath, args, {
-            cwd: projectFolder,
+        const run = spawn("node_modules/.bin/kubeadm-ha", ["verify", "--wait=60", "--stack", stack.name], {
+            cwd: stack.programFolder,
             env: stack.environment(),
             stdio: ["ignore", "ignore", "pipe"],
         });

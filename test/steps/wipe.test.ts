@@ -129,6 +129,13 @@ describe("a host is not wiped", () => {
         assert.deepEqual(cluster.changes(before), []);
     });
 
+    it("if another cluster removes it from its external etcd", async () => {
+        const cluster = await threeMembers();
+        const before = cluster.save();
+        await cluster.run(...onOther("e1", "leave-etcd", "reset"));
+        assert.deepEqual(cluster.changes(before), []);
+    });
+
     it("if it is removed after its adoption has failed", async () => {
         const cluster = await oneMaster();
         // Without these markers, it is a master that somebody has created with kubeadm.

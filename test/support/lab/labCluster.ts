@@ -1,6 +1,6 @@
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parse } from "yaml";
@@ -180,6 +180,29 @@ export class LabCluster {
         const watched = await Promise.race([watching, sleep(10_000)]);
         assert.equal(watched?.status, 0, `It was not cut off at "${words}", but ended like this:\n${output}`);
         return output;
+    }
+
+    /** Switches these hosts off, and deletes their disks. */
+    async lose(...hosts: string[]): Promise<void> {
+        for (const host of hosts) {
+            await this.lab.crash(host);
+            rmSync(join(this.lab.folder, "hosts", host), { recursive: true });
+        }
+    }
+
+    /** Waits until the cluster has noticed that these nodes are down. */
+    noticesLossOf(...nodes: string[]): void {
+        this.kubectl("wait", "--for=condition=Ready=Unknown", "node", ...nodes, "--timeout=180s");
+    }
+
+    /** Time at which a step on a host last logged this text. */
+    async timeOf(host: string, step: string, words: string): Promise<number> {
+        const { stdout } = await this.lab.ssh(
+            host,
+            `grep '${words}' /var/log/kubeadm-ha/${step}.log | tail -n 1; date +%z`,
+        );
+        const [line, zone] = stdout.trim().split("\n");
+        return Date.parse(`${line.split(" ")[0]}${zone}`);
     }
 
     /** Cuts the power of all hosts, and restores it after this number of seconds. */

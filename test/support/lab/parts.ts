@@ -4,26 +4,39 @@ import { usePackage } from "../engine/projects";
 import { atVersion, to } from "./upgradeCluster";
 import { UserCluster } from "./userCluster";
 
-/** What a part needs of its cluster. Each has two workers and the test application. */
+/** What a part needs of its cluster. */
 interface Needs {
-    /** At least so many. Default: 1. */
-    masters?: number;
+    /** Its masters (m1), workers (w1) and members of an external etcd (e1). Default: any. */
+    hosts?: string[];
+    /** Whether the test application runs. It needs w1 and w2. */
+    application?: boolean;
     /** Of Kubernetes. Default: any. */
     version?: string;
     /** Commit of kubeadm-ha that creates a new cluster. */
     createdBy?: string;
-    settings?(present: ClusterConfig): ClusterConfig;
+    /** The part gets new hosts and a stack file, and creates the cluster itself. */
+    creates?: boolean;
+    /** Returns the settings that it replaces. */
+    settings?(present: ClusterConfig): Partial<ClusterConfig>;
 }
 
 /** The cluster of the running part. */
 export let cluster: UserCluster;
 let hasFailed = false;
 
-after("remove the shared cluster", () => cluster?.remove());
+async function removeSharedCluster(): Promise<void> {
+    await cluster?.remove();
+    cluster = undefined;
+}
+
+after(function () {
+    this.timeout(600_000);
+    return removeSharedCluster();
+});
 
 /**
  * A part of a scenario (test/scenarios.ts). It takes over the cluster of the part before it. It gets a new one if it is the
- * first, needs another version, or follows a failure. Each test continues from the previous one.
+ * first, needs another version, or follows a failure or a destroy. Each test continues from the previous one.
  */
 export function describePart(title: string, needs: Needs, tests: () => void): void {
     describe(`${title} @long`, function () {
@@ -46,28 +59,31 @@ export function describePart(title: string, needs: Needs, tests: () => void): vo
     });
 }
 
-async function provide({ masters = 1, version, createdBy, settings = (same) => same }: Needs): Promise<void> {
-    const names = Array.from({ length: masters }, (_, index) => `m${index + 1}`);
+async function provide(needs: Needs): Promise<void> {
+    const { hosts, application, createdBy, creates, settings = () => ({}) } = needs;
     const present = cluster?.settings?.kubernetesVersion;
-    version ??= present ?? to;
-    const fits = !hasFailed && !createdBy && version === present;
+    const { version = (creates ? undefined : present) ?? to } = needs;
+    const fits = !hasFailed && !createdBy && !creates && version === present && !cluster.isDestroyed;
+    const before = fits && cluster.settings;
     hasFailed = true; // unless this function returns
-    if (fits) {
-        const before = cluster.settings;
-        await cluster.add(...names.filter((name) => !cluster.masters.includes(name)));
-        if (!isDeepStrictEqual(settings(cluster.settings), before)) {
-            cluster.up(settings(cluster.settings));
-        }
-    } else {
-        await cluster?.remove();
+    if (!fits) {
+        await removeSharedCluster();
         cluster = new UserCluster("shared");
         usePackage(cluster.stack.folder, createdBy);
-        await cluster.init(names, ["w1", "w2"], atVersion(version));
-        cluster.up(settings(cluster.settings));
-        cluster.readyNodes();
-        await cluster.application.deploy();
+        await cluster.init(hosts ?? (application ? ["m1", "w1", "w2"] : ["m1"]), atVersion(version));
+    } else if (hosts) {
+        await cluster.keepOnly(hosts);
     }
-    await cluster.consistsOf(cluster.masters, cluster.workers);
+    cluster.change(settings(cluster.settings));
+    if (!creates) {
+        if (!isDeepStrictEqual(cluster.settings, before)) {
+            cluster.up();
+        }
+        await cluster.hasItsHosts();
+        if (application && !fits) {
+            await cluster.application.deploy();
+        }
+    }
     for (const host of cluster.hostsOn()) {
         // Tests read them.
         await cluster.lab.ssh(host, "rm -f /var/log/kubeadm-ha/*.log");

@@ -44,13 +44,17 @@ export class UpgradeCluster extends LabCluster {
     }
 
     async passesSuite(): Promise<void> {
-        const { status, output } = await this.kubeadmSuite("m2");
+        const { status, output } = await this.kubeadmSuite(this.masters.at(-1));
         assert.equal(status, 0, output);
         assert.match(output, /Ran 35 of \d+ Specs/);
     }
 
+    hasItsHosts(): Promise<void> {
+        return this.consistsOf(this.masters, this.workers);
+    }
+
     async isUpgraded({ kubernetes, etcdImageTag, coredns }: BundleVersion = newestVersion): Promise<void> {
-        await this.consistsOf(this.masters, this.workers);
+        await this.hasItsHosts();
         assert.deepEqual(this.kubeletVersions(), [`v${kubernetes}`]);
         for (const part of ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy"]) {
             assert.deepEqual(this.imagesOf(part), [`registry.k8s.io/${part}:v${kubernetes}`]);

@@ -6,15 +6,28 @@ import { parse, stringify } from "yaml";
 import { startedFor } from "../../../cli/stack/orphans";
 import { merge } from "../../../config/defaults/merge";
 import type { ClusterConfig } from "../../../config/schema/cluster";
-import { installed } from "../engine/projects";
+import { addPlugin, installed } from "../engine/projects";
 import { Application } from "./application";
 import { UpgradeCluster } from "./upgradeCluster";
+
+/** By a host's name: the further settings of its entry in the stack file, or null for no entry. */
+type Entries = Record<string, Partial<ClusterConfig["masters"][number]> | null>;
+
+/** The lab has only three hosts for etcd. */
+export const labHost = (name: string) => ({ e4: "m4", e5: "m5" })[name] ?? name;
+
+const namesOf = (hosts = []) => hosts.flatMap(({ name, lost }) => (lost ? [] : [name])).sort();
 
 /** A cluster as users have it: the installed package, `init`, a login with sudo, a plain `pulumi`, and `runner: command`. */
 export class UserCluster extends UpgradeCluster {
     readonly application = new Application(this);
     /** What the stack file has. */
     settings: ClusterConfig;
+    /** Its secrets, by their paths. */
+    secrets: Record<string, string> = {};
+    /** Of an external etcd. */
+    members: string[] = [];
+    isDestroyed = false;
 
     constructor(name: string) {
         super(name, installed);
@@ -25,7 +38,8 @@ export class UserCluster extends UpgradeCluster {
     }
 
     /** Starts the hosts, and lets `kubeadm-ha init` write the project. */
-    async init(masters: string[], workers: string[], settings: Partial<ClusterConfig> = {}): Promise<void> {
+    async init(names: string[], settings: Partial<ClusterConfig> = {}): Promise<void> {
+        const [masters, workers, members] = [..."mwe"].map((letter) => names.filter((name) => name[0] === letter));
         await this.lab.up(["lb", ...masters, ...workers]);
         const file = (name) => join(this.stack.folder, name);
         const { ssh, packages, kubeadm, ...ofLab } = this.config([], []);
@@ -46,24 +60,70 @@ export class UserCluster extends UpgradeCluster {
         copyFileSync(ssh.knownHosts, file("known_hosts"));
         this.change(parse(readFileSync(file(`Pulumi.${this.stack.name}.yaml`), "utf8")).config["kubeadm-ha:cluster"]);
         assert.deepEqual([this.settings.runner, this.settings.ssh.user], ["command", "lab"]);
+        await this.add(...members);
+    }
+
+    /** Names the plugin in the project, and returns the setting that uses it. */
+    withPlugin(): Partial<ClusterConfig> {
+        if (!readFileSync(join(this.stack.folder, "Pulumi.yaml"), "utf8").includes("\nplugins:")) {
+            addPlugin(this.stack.folder);
+        }
+        return { runner: "plugin" };
+    }
+
+    addressOf(name: string): string {
+        return this.lab.host(labHost(name)).address;
     }
 
     /** Replaces these settings in the stack file. The others stay. */
     change(changes: Partial<ClusterConfig>): void {
         this.settings = { ...this.settings, ...changes };
-        const namesOf = (hosts = []) => hosts.filter(({ lost }) => !lost).map(({ name }) => name);
         this.masters = namesOf(this.settings.masters);
         this.workers = namesOf(this.settings.workers);
-        this.stack.configure({ cluster: this.settings });
+        this.members = namesOf(this.externalEtcd.hosts);
+        this.stack.configure({ cluster: this.settings, secrets: this.secrets });
+    }
+
+    get externalEtcd() {
+        const { etcd } = this.settings;
+        return etcd?.topology === "external" ? etcd : { topology: "external" as const, hosts: [] };
+    }
+
+    /** The lists of hosts with these entries added, replaced or removed. The first letter of a name tells its list. */
+    hostsWith(entries: Entries): Partial<ClusterConfig> {
+        const edited = (letter, hosts = []) => {
+            const byName = new Map(hosts.map((host) => [host.name, host]));
+            for (const [name, entry] of Object.entries(entries).filter(([name]) => name[0] === letter)) {
+                byName.set(name, entry && { name, host: this.addressOf(name), ...entry });
+            }
+            return [...byName.values()].filter(Boolean);
+        };
+        const hosts = edited("e", this.externalEtcd.hosts);
+        return {
+            masters: edited("m", this.settings.masters),
+            workers: edited("w", this.settings.workers),
+            ...(hosts.length > 0 && { etcd: { ...this.externalEtcd, hosts } }),
+        };
+    }
+
+    /** The present `kubeadm` settings with these. */
+    kubeadmWith(more: ClusterConfig["kubeadm"]): Partial<ClusterConfig> {
+        return { kubeadm: merge(this.settings.kubeadm, more) };
     }
 
     /** Starts these hosts, and adds them to the stack file. */
     async add(...names: string[]): Promise<void> {
-        await this.lab.up(names);
-        const entries = (letter) =>
-            names.filter((name) => name[0] === letter).map((name) => ({ name, host: this.lab.host(name).address }));
-        const { masters, workers = [] } = this.settings;
-        this.change({ masters: [...masters, ...entries("m")], workers: [...workers, ...entries("w")] });
+        await this.lab.up(names.map(labHost));
+        this.change(this.hostsWith(Object.fromEntries(names.map((name) => [name, {}]))));
+    }
+
+    /** Adds the missing ones of these hosts to the stack file, and removes all others. */
+    async keepOnly(names: string[]): Promise<void> {
+        const { masters, workers } = this.settings;
+        const present = [...masters, ...workers, ...this.externalEtcd.hosts].map(({ name }) => name);
+        const others = present.filter((name) => !names.includes(name));
+        await this.add(...names.filter((name) => !present.includes(name)));
+        this.change(this.hostsWith(Object.fromEntries(others.map((name) => [name, null]))));
     }
 
     /** Runs `pulumi up` with these changes, and returns its output. */
@@ -72,28 +132,77 @@ export class UserCluster extends UpgradeCluster {
         return this.stack.upOrThrow().output;
     }
 
+    upWithHosts(entries: Entries, changes: Partial<ClusterConfig> = {}): string {
+        return this.up({ ...this.hostsWith(entries), ...changes });
+    }
+
+    /** Lifts the protection, as docs/deletion.md says, and runs `pulumi destroy`. */
+    destroy(): void {
+        if (this.settings.protect) {
+            this.up({ protect: false });
+        }
+        this.stack.destroyOrThrow();
+        this.isDestroyed = true;
+    }
+
     /** Checks that `pulumi up` with these changes fails with these messages. Then takes them out of the stack file. */
     upFails(changes: Partial<ClusterConfig>, ...messages: RegExp[]): void {
-        this.stack.configure({ cluster: { ...this.settings, ...changes } });
+        this.stack.configure({ cluster: { ...this.settings, ...changes }, secrets: this.secrets });
         const { status, output } = this.stack.up();
         this.change({});
         assert.ok(status !== 0 && messages.every((message) => message.test(output)), output);
     }
 
-    /** Kills the engine when it prints these words, and follows docs/operations/README.md. */
-    async upKilledAndContinued(words: string): Promise<void> {
+    /** Kills the engine when it prints these words, and removes its lock. */
+    async upKilled(words: string): Promise<void> {
         const engine = this.stack.startUp((printed) => printed.includes(words) && engine.kill("SIGKILL"));
         assert.deepEqual(await once(engine, "exit"), [null, "SIGKILL"]);
         engine.stdout.destroy();
         engine.stderr.destroy();
         this.stack.pulumiOrThrow(["cancel", "--yes"]);
+    }
+
+    /** Follows docs/operations/README.md after the engine was killed. */
+    async upKilledAndContinued(words: string): Promise<void> {
+        await this.upKilled(words);
         assert.match(this.up(), /pending operations/);
+        this.clearPendingCreates();
+    }
+
+    clearPendingCreates(): void {
         this.stack.pulumiOrThrow(["refresh", "--clear-pending-creates", "--yes", "--skip-preview"]);
+    }
+
+    /** Renews the certificates, by a replacement of the resource that tells when they are due. */
+    renewCertificates(): void {
+        this.stack.upOrThrow("--replace", "**-pki-renewal");
     }
 
     /** Like `underWrites`, and no request to the application may fail either. */
     underClients(change: () => unknown, staying?: string) {
         return this.underWrites(() => this.application.serves(change), staying);
+    }
+
+    /** Runs `recover` with these options, which must succeed. Returns its output. */
+    recover(...options: string[]): string {
+        const { status, stdout, stderr } = this.stack.command("recover", ...options, "--yes");
+        assert.equal(status, 0, stdout + stderr);
+        return stdout + stderr;
+    }
+
+    /** UID of the namespace kube-system, which `kubeadm init` creates. It identifies the cluster. */
+    uid(): string {
+        return this.kubectl("get", "namespace", "kube-system", "--output=jsonpath={.metadata.uid}");
+    }
+
+    /** Checks that these hosts have nothing of a node or an etcd member. */
+    async areClean(hosts: string[]): Promise<void> {
+        const traces =
+            "ls /etc/kubernetes /var/lib/etcd; iptables-save | grep -c KUBE-; systemctl is-active kubelet; true";
+        for (const name of hosts) {
+            const { stdout } = await this.lab.ssh(labHost(name), traces);
+            assert.doesNotMatch(stdout, /\.conf|member|^active|^[1-9]/m, `${name}: ${stdout}`);
+        }
     }
 
     /** It waits only for what does not work yet. */
@@ -103,9 +212,41 @@ export class UserCluster extends UpgradeCluster {
         assert.equal(output.match(/^\w+( +ok){4}$/gm)?.length, this.masters.length + this.workers.length, output);
     }
 
-    /** Checks that the cluster has the hosts of the stack file, and that a further run has nothing to do. */
+    /** Checks the Nodes, etcd's members, and the addresses that the load balancer and the API servers use. */
+    async hasItsHosts(): Promise<void> {
+        const { masters, workers, members, settings } = this;
+        assert.deepEqual(this.readyNodes(), [...masters, ...workers].sort());
+        const labelled = ["--selector=node-role.kubernetes.io/control-plane", "-o=jsonpath={.items[*].metadata.name}"];
+        assert.equal(this.kubectl("get", "nodes", ...labelled), masters.join(" "));
+        const withEtcd = members.length > 0 ? members : masters;
+        assert.deepEqual(
+            await this.etcdMembers(labHost(withEtcd[0])),
+            withEtcd.map((name) => `${name} started`),
+        );
+        if (settings.loadBalancer || namesOf(settings.loadBalancers).includes("lb")) {
+            assert.deepEqual(
+                await this.backEnds(),
+                masters.map((name) => `${this.addressOf(name)}:6443`),
+            );
+        }
+        if (members.length > 0) {
+            await this.usesEtcdAt(members.map((name) => `https://${this.addressOf(name)}:2379`).sort());
+        }
+    }
+
+    /** Like `hasItsHosts`, and a further run has nothing to do. */
     async isSettled(): Promise<void> {
-        await this.consistsOf(this.masters, this.workers);
+        await this.hasItsHosts();
         assert.deepEqual(this.stack.plan(), []);
+    }
+
+    private async usesEtcdAt(endpoints: string[]): Promise<void> {
+        for (const master of this.masters) {
+            // Its Pod may be outdated for a while.
+            const { stdout } = await this.lab.ssh(master, "pgrep --exact --list-full kube-apiserver");
+            assert.equal(/--etcd-servers=(\S+)/.exec(stdout)?.[1], endpoints.join(), master);
+        }
+        const config = this.kubectl("get", "configmap/kubeadm-config", "-n=kube-system", "-o=jsonpath={.data.*}");
+        assert.deepEqual([...new Set(config.match(/https:\/\/[\d.]+:2379/g))].sort(), endpoints);
     }
 }

@@ -85,17 +85,17 @@ describe("stale long tests", () => {
     const result = { commit: "HEAD", date: "", minutes: 1, passed: 1, failed: 0, writes: 0 };
 
     it("include one that has failed, and one without a result unless it needs the internet", () => {
-        const stale = staleTests([{ ...result, name: "verify", failed: 1 }]);
+        const stale = staleTests([{ ...result, name: "features", failed: 1 }]);
         assert.deepEqual(
-            ["verify", "lifeCycle", "cilium"].map((name) => stale.get(name)),
+            ["features", "lifeCycle", "cilium"].map((name) => stale.get(name)),
             [["(failed)"], ["(no result)"], undefined],
         );
     });
 
     it("include each one that has run with other product code, whichever file differs", () => {
         const commit = git("hash-object", "-t", "tree", "/dev/null");
-        const stale = staleTests(["verify", "lifeCycle"].map((name) => ({ ...result, name, commit })));
-        assert.deepEqual(stale.get("verify"), stale.get("lifeCycle"));
+        const stale = staleTests(["features", "lifeCycle"].map((name) => ({ ...result, name, commit })));
+        assert.deepEqual(stale.get("features"), stale.get("lifeCycle"));
         assert.ok(["index.ts", "hosts/steps/maintain.sh"].every((file) => stale.get("lifeCycle").includes(file)));
         assert.ok(!stale.get("lifeCycle").some((file) => /^test\/|\.md$/.test(file)));
     });
