@@ -19,18 +19,9 @@ export function atVersion(version: string): Partial<ClusterConfig> {
 export class UpgradeCluster extends LabCluster {
     masters = ["m1", "m2", "m3"];
     workers = ["w1"];
-    etcd: ClusterConfig["etcd"];
-
-    async createEarlier(): Promise<void> {
-        await this.lab.up(["lb", ...this.masters, ...this.workers]);
-        this.declare(from);
-        this.stack.upOrThrow();
-        await this.consistsOf(this.masters, this.workers);
-    }
 
     declare(version: string): void {
-        const changes = { ...atVersion(version), etcd: this.etcd };
-        this.stack.configure({ cluster: this.config(this.masters, this.workers, changes) });
+        this.stack.configure({ cluster: this.config(this.masters, this.workers, atVersion(version)) });
     }
 
     /** Mode and name of each snapshot. */
