@@ -116,13 +116,6 @@ attempt_finished() {
 
 attempt_cut_off() { [ -e "$attempt_marker" ] && ! attempt_finished; }
 
-# Also removes the markers of an interrupted upgrade, change of settings or CA rotation. Backups of etcd are removed
-# too: they hold the Secrets of a cluster that this host no longer belongs to.
-remove_markers() {
-  local folder=/var/lib/kubeadm-ha
-  rm -rf "$before_change" "$joined_marker" "$attempt_marker" "$removed_member_marker" "$ended_api_server" "$folder"/{previous-server,upgrade,upgrade.first,last-upgrade,maintenance,last-maintenance,containerd-upgrade,containerd-config-found,rotation,expired,restoring,kept-settings,kept-settings.new,snapshots,etcd-peers,drained,cordoned-to-leave,coredns-patch.json} "$folder"/etcd-before-recovery-*
-}
-
 # All users may see that the marker exists: components/ssh/host.ts checks it without root.
 mark_joined() {
   mkdir -p "$(dirname "$joined_marker")"

@@ -7,6 +7,7 @@ readonly lib_node=1
 . "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/node/foreign-files.sh"
 . "$STEP_LIB/node/identity.sh"
+. "$STEP_LIB/node/markers.sh"
 . "$STEP_LIB/node/network-addons.sh"
 . "$STEP_LIB/node/packet-rules.sh"
 . "$STEP_LIB/node/retained-data.sh"
