@@ -1,11 +1,12 @@
 import type { Provider } from "@pulumi/pulumi/provider";
+import { parseUrn } from "../components/pulumi/urn";
 
 /** What the engine can do with resources of one type. */
 export type Operations = Required<Pick<Provider, "check" | "diff" | "create" | "update" | "delete" | "read">>;
 
 /** Combines the operations of several types of resources. @param types by type, as in a URN */
 export function operationsOf(types: Record<string, Operations>): Operations {
-    const of = (urn: string) => types[urn.split("::")[2].split("$").at(-1) as string];
+    const of = (urn: string) => types[parseUrn(urn).type];
     return {
         check: (urn, state, inputs) => of(urn).check(urn, state, inputs),
         diff: (id, urn, state, inputs) => of(urn).diff(id, urn, state, inputs),

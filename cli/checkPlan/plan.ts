@@ -5,6 +5,7 @@ import { maintainedVersion } from "../../components/hostFiles/maintainCommand";
 import { clusterType } from "../../components/pulumi/clusterTypes";
 import { stashType, stepTypes } from "../../components/pulumi/pluginTypes";
 import { attemptSuffix } from "../../components/pulumi/resourceNames";
+import { parseUrn, type Urn } from "../../components/pulumi/urn";
 
 const stepFiles = z.record(z.string(), z.unknown()).optional().catch(undefined);
 
@@ -122,7 +123,7 @@ export function readPlan(text: string): Plan {
             };
         });
     const summaries = diagnostics.flatMap(({ urn = "", message }) =>
-        urn.includes(`${clusterType}::`) && isSummary(message)
+        parseUrn(urn).type === clusterType && isSummary(message)
             ? [{ cluster: partsOfUrn(urn).name, text: printable(message.trim()) }]
             : [],
     );
@@ -149,10 +150,9 @@ function versionIn(state?: { inputs: Inputs }): string | undefined {
     return maintainedVersion(String(state?.inputs.update));
 }
 
-/** urn:pulumi:STACK::PROJECT::OUTER-TYPE$TYPE::NAME */
-function partsOfUrn(urn: string): { stack: string; types: string[]; name: string } {
-    const [stack, , types, ...name] = urn.split("::");
-    return { stack: stack.slice("urn:pulumi:".length), types: types.split("$"), name: printable(name.join("::")) };
+function partsOfUrn(urn: string): Urn {
+    const parts = parseUrn(urn);
+    return { ...parts, name: printable(parts.name) };
 }
 
 function parsePlan(text: string): z.output<typeof planFile> {

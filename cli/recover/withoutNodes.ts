@@ -3,6 +3,7 @@ import { nameInUrn } from "../../components/pulumi/nameInUrn";
 import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
 import { stepTypes } from "../../components/pulumi/pluginTypes";
 import { kindOf, kinds } from "../../components/pulumi/resourceNames";
+import { parseUrn } from "../../components/pulumi/urn";
 
 /** The fields that are read or changed here of a resource in the JSON of `pulumi stack export`. */
 interface Resource {
@@ -36,16 +37,14 @@ export function withoutNodes(exported: string, cluster: string, names: string[])
  * `pulumi up` creates it on the hosts in the configuration.
  */
 export function withoutCluster(exported: string, cluster: string): string {
-    const records = [`::${cluster}-init-host`, `::${cluster}-etcd-init-host`];
+    const records = [`${cluster}-init-host`, `${cluster}-etcd-init-host`];
     return without(
         exported,
         cluster,
         ({ urn, type }) =>
-            urn.includes(`::${cluster}-`) &&
-            !urn.includes(`${pkiType}$`) &&
-            (stepTypes.includes(type) ||
-                type.startsWith("kubernetes:") ||
-                records.some((record) => urn.endsWith(record))),
+            nameInUrn(urn).startsWith(`${cluster}-`) &&
+            !parseUrn(urn).types.includes(pkiType) &&
+            (stepTypes.includes(type) || type.startsWith("kubernetes:") || records.includes(nameInUrn(urn))),
     );
 }
 
@@ -55,13 +54,13 @@ export function withoutCluster(exported: string, cluster: string): string {
  * @param masters names of the lost masters
  */
 export function withoutControlPlane(exported: string, cluster: string, masters: string[]): string {
-    const initialized = [`::${cluster}-init-host`, `::${cluster}-first-master-found`];
+    const initialized = [`${cluster}-init-host`, `${cluster}-first-master-found`];
     return without(
         exported,
         cluster,
         (one, parentType) =>
             (stepTypes.includes(one.type) && [masterType, loadBalancerType].includes(parentType)) ||
-            initialized.some((end) => one.urn.endsWith(end)) ||
+            initialized.includes(nameInUrn(one.urn)) ||
             isOfNodes(one, parentType, cluster, masters),
     );
 }

@@ -1,3 +1,5 @@
+import { nameInUrn } from "../../components/pulumi/nameInUrn";
+
 interface PendingOperation {
     /** "creating", "updating", "deleting" … */
     type: string;
@@ -25,6 +27,6 @@ export function withoutPendingCreates(exported: string): { names: string[]; stat
         return { names: [], state: exported };
     }
     stack.deployment.pending_operations = pending.filter((operation) => !creates.includes(operation));
-    const names = creates.map(({ resource }) => resource.urn.split("::").pop() as string);
+    const names = creates.map(({ resource }) => nameInUrn(resource.urn));
     return { names, state: JSON.stringify(stack) };
 }

@@ -3,6 +3,7 @@ import type { ClusterPlan } from "../../config/clusterPlan";
 import { type KubernetesObject, nameOf } from "../addons/manifest";
 import { RecoveredKeys } from "../pki/recovered";
 import type { StepRunner } from "../ssh/stepRunner";
+import type { PreviousCluster } from "./previousCluster";
 
 /** Steps that change only what exists, and so do not run when their resources are created. */
 const followsSettings = /\/step (stage|maintain|follow-addons) /;
@@ -15,6 +16,12 @@ export class Recovery extends RecoveredKeys {
     /** Whether no `pulumi up` has got to its end yet. */
     get isPending(): boolean {
         return !(this.names.done in this.values);
+    }
+
+    /** Adds what the lost state had. The new resources of those steps find that there is nothing to do. */
+    complete(previous: PreviousCluster): PreviousCluster {
+        const joined = new Set([...previous.joined, ...this.facts.hosts]);
+        return { ...previous, hasRun: true, ...(this.isPending && { isInitialized: true, joined }) };
     }
 
     /** With another router id, the load balancers would not hear each other, and each would take the address. */

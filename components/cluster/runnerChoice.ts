@@ -7,7 +7,7 @@ import { isMocked } from "../pulumi/mocks";
 import { hostStepType } from "../pulumi/pluginTypes";
 import { pluginOfProject, requirePlugin } from "../pulumi/requirePlugin";
 import { stateHasType } from "../pulumi/stateHasType";
-import type { StepInState } from "./stepsInState";
+import type { StepInState } from "./previousCluster";
 
 export type RunnerName = NonNullable<ClusterPlan["runner"]>;
 

@@ -1,45 +1,46 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { ClusterPlan } from "../../config/clusterPlan";
-import type { ClusterConfig } from "../../config/schema/cluster";
 import { ConfigError } from "../../config/validation/configError";
 import { encodingMistakes } from "../../config/validation/files";
-import type { LoadedManifest } from "../addons/loadManifest";
-import type { KubernetesObject } from "../addons/manifest";
 import { checkNetworkChange } from "../addons/networkChange";
 import { checkPodRanges } from "../addons/podRanges";
+import { throwWithFixedMessage } from "../pulumi/fixedMessage";
 import { lastResourceOutputs, type ResourceOutputs } from "../pulumi/lastOutputs";
 import { resolved } from "../pulumi/resolved";
+import type { ClusterInputs } from "./clusterInputs";
 import { type ClusterRecord, checkedRecord } from "./clusterRecord";
 import { refuseFailingJoins } from "./failingJoins";
 import type { FirstMaster } from "./firstMaster";
-import type { Recovery } from "./recovery";
-import { migrationWarnings, type RunnerName, refuseRunnerMismatch } from "./runnerChoice";
-import { hasHadCluster, networkInState, type StepInState, stepsInState } from "./stepsInState";
-import { adviceForNewCluster, summary } from "./summary";
+import { type PreviousCluster, previousCluster } from "./previousCluster";
+import { migrationWarnings, refuseRunnerMismatch } from "./runnerChoice";
+import { adviceForNewCluster, endpointMessages, summary } from "./summary";
+import { checkVersion } from "./versionSkew";
 
-export interface StateCheckArgs {
-    name: string;
-    config: ClusterConfig;
-    plan: ClusterPlan;
-    /** Those of the pod network's manifest, if it has one. */
-    networkObjects: KubernetesObject[];
-    /** Those of the pod network and of the add-ons. */
-    manifests: (LoadedManifest | undefined)[];
-    runnerName: RunnerName;
-    init: FirstMaster;
-    recovery?: Recovery;
+export interface StateCheckArgs extends ClusterInputs {
+    firstMaster: FirstMaster;
     /** Those of the cluster. They are read after its constructor has returned. */
     resources: pulumi.Resource[];
+}
+
+export interface CheckedState {
+    /** Of the whole stack. */
+    state: ResourceOutputs;
+    previous: PreviousCluster;
+    /** For the next run. */
+    record: ClusterRecord;
 }
 
 /**
  * Compares this run with the state, and says what it does. Every step waits for this.
  * @throws RunError or ConfigError if the run would harm the cluster
  */
-export async function checkState(
-    cluster: pulumi.Resource,
-    { name, config, plan, networkObjects, manifests, runnerName, init, recovery, resources }: StateCheckArgs,
-): Promise<{ state: ResourceOutputs; record: ClusterRecord }> {
+export function checkState(cluster: pulumi.Resource, args: StateCheckArgs): Promise<CheckedState> {
+    const checked = readAndCompare(cluster, args).catch(throwWithFixedMessage);
+    checked.catch(() => {}); // the cluster's outputs report it, but may begin to wait for it later
+    return checked;
+}
+
+async function readAndCompare(cluster: pulumi.Resource, args: StateCheckArgs): Promise<CheckedState> {
+    const { name, plan, applied, firstMaster, recovery, resources } = args;
     const state = await lastResourceOutputs().catch(({ message }: Error): undefined => {
         const words =
             "The state cannot be read, so only the hosts guard against replaced keys and a change of the runner";
@@ -47,35 +48,43 @@ export async function checkState(
     });
     const record = await checkedRecord(cluster, resources, plan, state ?? {});
     if (!state) {
-        return { state: {}, record };
+        return { state: {}, previous: previousCluster({}, name), record };
     }
-    const id = await resolved(init.id.result);
-    const inState = stepsInState(state, name, id);
-    const steps = recovery?.isPending ? [...inState, ...stepsOfLostState(recovery)] : inState;
-    const network = networkInState(state, name, id);
-    refuseRunnerMismatch(runnerName, inState);
-    refuseFailingJoins(plan, steps);
-    const isNew = !recovery && !hasHadCluster(state, name, id);
-    const garbled = isNew ? [...encodingMistakes(plan), ...manifests.flatMap((one) => one?.mistake ?? [])] : [];
+    const inState = previousCluster(state, name, await resolved(firstMaster.id.result));
+    const previous = recovery?.complete(inState) ?? inState;
+    const upgrade = checkVersion(plan, previous);
+    for (const warning of compare(args, previous)) {
+        pulumi.log.warn(warning, cluster);
+    }
+    for (const message of [
+        summary(plan, previous, await firstMaster.hostName()),
+        ...upgrade,
+        ...endpointMessages(plan, previous),
+        ...adviceForNewCluster(applied.config, previous),
+    ]) {
+        pulumi.log.info(message, cluster);
+    }
+    return { state, previous, record };
+}
+
+/** Returns the warnings. */
+function compare(
+    { name, plan, manifest, manifests, runnerName, recovery }: ClusterInputs,
+    previous: PreviousCluster,
+): string[] {
+    const { steps, hasRun, joined, hosts, network } = previous;
+    refuseRunnerMismatch(runnerName, steps);
+    refuseFailingJoins(plan, previous);
+    const ofManifests = [manifest, ...manifests.values()].flatMap((one) => one?.mistake ?? []);
+    const garbled = hasRun ? [] : [...encodingMistakes(plan), ...ofManifests];
     if (garbled.length > 0) {
         throw new ConfigError(garbled, name);
     }
-    const hasNodes = !recovery?.isPending && steps.some((step) => step.name.endsWith("-join"));
-    for (const warning of [
-        ...checkNetworkChange(plan, networkObjects, network, hasNodes),
-        ...checkPodRanges(plan, networkObjects, isNew),
-        ...migrationWarnings(runnerName, plan, inState),
-    ]) {
-        pulumi.log.warn(warning, cluster);
-    }
-    pulumi.log.info(summary(plan, steps, await init.hostName()), cluster);
-    for (const advice of adviceForNewCluster(config, steps)) {
-        pulumi.log.info(advice, cluster);
-    }
-    return { state, record };
-}
-
-/** The steps that have made the cluster. Their new resources find that there is nothing to do. */
-function stepsOfLostState({ facts }: Recovery): StepInState[] {
-    return ["first-master-found", ...facts.hosts.map((host) => `${host}-join`)].map((name) => ({ name, type: "lost" }));
+    const objects = manifest?.objects ?? [];
+    const hasNodes = !recovery?.isPending && [...joined].some((host) => hosts.get(host)?.role !== "etcd");
+    return [
+        ...checkNetworkChange(plan, objects, network, hasNodes),
+        ...checkPodRanges(plan, objects, !hasRun),
+        ...migrationWarnings(runnerName, plan, steps),
+    ];
 }

@@ -1,18 +1,18 @@
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { withDefaultsOfNewClusters } from "../../config/newClusterDefaults";
 import type { ClusterConfig } from "../../config/schema/cluster";
-import type { StepInState } from "./stepsInState";
+import { apiServerAddress, backEndOf } from "../hostFiles/nginxConfiguration";
+import { joinedMasters, type PreviousCluster } from "./previousCluster";
 
 /** Number of hosts that a sentence names. */
 const named = 10;
 
 /** What this run does to the cluster, in one line: the engine's list of resources does not tell hosts from components. */
-export function summary(plan: ClusterPlan, steps: StepInState[], initMaster: string): string {
+export function summary(plan: ClusterPlan, { joined, isInitialized }: PreviousCluster, initMaster: string): string {
     const { kubernetesVersion, endpoint, masters, workers, etcdHosts, adopted } = plan;
     const configured = new Set([...etcdHosts, ...masters, ...workers].map(({ name }) => name));
-    const joined = new Set(steps.flatMap(({ name }) => /^(.+)-join(-etcd)?$/.exec(name)?.[1] ?? []));
     const running = new Set([...masters, ...workers].filter(({ adopt }) => adopt).map(({ name }) => name));
-    const initializes = !adopted && !isInitialized(steps);
+    const initializes = !adopted && !isInitialized;
     const added = [...configured].filter((name) => !joined.has(name) && !(initializes && name === initMaster));
     const changes = [
         ...(initializes ? [`${initMaster} runs kubeadm init.`] : []),
@@ -38,18 +38,37 @@ export function isSummary(message: string): boolean {
 }
 
 /** A constructor cannot wait for the state, so a component learns too late that it could turn these settings on itself. */
-export function adviceForNewCluster(config: ClusterConfig, steps: StepInState[]): string[] {
+export function adviceForNewCluster(config: ClusterConfig, { isInitialized }: PreviousCluster): string[] {
     const advised = withDefaultsOfNewClusters(config, {});
     const missing = (["encryption", "audit"] as const).filter((setting) => advised[setting] !== config[setting]);
     const purposes = { encryption: "does not encrypt Secrets in etcd", audit: "has no audit log" };
-    return (isInitialized(steps) ? [] : missing).map(
+    return (isInitialized ? [] : missing).map(
         (setting) =>
             `This new cluster ${purposes[setting]}. To turn that on, set ${setting}: ${JSON.stringify(advised[setting])}`,
     );
 }
 
-export function isInitialized(steps: StepInState[]): boolean {
-    return steps.some(({ name }) => name === "first-master-found");
+/** What the user must know or do about the endpoint and their own load balancer. */
+export function endpointMessages(plan: ClusterPlan, previous: PreviousCluster): string[] {
+    const { endpoint, masters, loadBalancers } = plan;
+    const hasSameMasters =
+        joinedMasters(previous).length === masters.length && masters.every(({ name }) => previous.joined.has(name));
+    const messages: string[] = [];
+    if (loadBalancers.length === 0 && !hasSameMasters) {
+        messages.push(`The load balancer at ${endpoint} must forward to ${backendsOf(plan).join(", ")}`);
+    }
+    if (previous.endpoint && previous.endpoint !== endpoint) {
+        messages.push(
+            `The endpoint changes from ${previous.endpoint} to ${endpoint}. Kubeconfigs with the old one work for as long as it leads to the masters. ` +
+                "A load balancer or virtual IP address that is no longer in the configuration is removed at the end of this run",
+        );
+    }
+    return messages;
+}
+
+/** host:port of each master's API server. */
+export function backendsOf({ masters }: ClusterPlan): string[] {
+    return masters.map((master) => apiServerAddress(backEndOf(master))).sort();
 }
 
 function sentence(hosts: string[], singular: string, plural: string): string[] {

@@ -19,6 +19,11 @@ export class Rollout<N extends Named> {
         return this.commands.get(host) as HostStep;
     }
 
+    /** Returns a value for each host and its command. */
+    map<Value>(read: (host: N, command: HostStep) => Value): Value[] {
+        return [...this.commands].map(([host, command]) => read(host, command));
+    }
+
     /** Adds the commands of the same step on other hosts. */
     and(others: Rollout<N>): Rollout<N> {
         return new Rollout(new Map([...this.commands, ...others.commands]));

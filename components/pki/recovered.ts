@@ -4,7 +4,8 @@ import type { ClusterPlan } from "../../config/clusterPlan";
 import { nodeAddress } from "../../config/schema/nodeAddress";
 import { ConfigError } from "../../config/validation/configError";
 import { lastResourceOutputs } from "../pulumi/lastOutputs";
-import { nameInUrn } from "../pulumi/nameInUrn";
+import { stashType } from "../pulumi/pluginTypes";
+import { parseUrn } from "../pulumi/urn";
 
 /** What `recover --state` has found on the hosts, other than secrets. */
 export interface RecoveredFacts {
@@ -28,7 +29,7 @@ export type RecoveredPki = Record<string, string>;
 /** The values of the Stashes that `recover --state` has written, by their names. */
 export type RecoveredValues = Record<string, unknown>;
 
-export const stashType = "pulumi:index:Stash";
+export { stashType };
 
 /** Names of these Stashes. They are part of URNs: never change them. */
 export const recoveredNames = (cluster: string) => ({
@@ -42,9 +43,10 @@ export const recoveredNames = (cluster: string) => ({
 /** Reads them from the state; undefined if the cluster was not recovered. The cluster warns if the state cannot be read. */
 export async function lastRecovered(cluster: string): Promise<RecoveredValues | undefined> {
     const { facts } = recoveredNames(cluster);
-    const stashes = Object.entries(await lastResourceOutputs().catch(() => ({})))
-        .filter(([urn]) => urn.includes(`$${stashType}::${facts}`))
-        .map(([urn, resource]) => [nameInUrn(urn), resource?.outputs?.output]);
+    const stashes = Object.entries(await lastResourceOutputs().catch(() => ({}))).flatMap(([urn, resource]) => {
+        const { type, name } = parseUrn(urn);
+        return type === stashType && name.startsWith(facts) ? [[name, resource?.outputs?.output]] : [];
+    });
     return stashes.length > 0 ? Object.fromEntries(stashes) : undefined;
 }
 

@@ -99,12 +99,12 @@ describe("CI check of plans from the real engine", function () {
         cluster.stack.import(state);
     });
 
-    /** State of an earlier program, which had no such output. */
+    /** Hides the version from the program, which reads outputs. check-plan reads inputs. */
     function withoutVersion(state: string): string {
-        const parsed = JSON.parse(state) as { deployment: { resources: { type: string; outputs: object }[] } };
-        const stack = parsed.deployment.resources.find(({ type }) => type === "pulumi:pulumi:Stack");
-        assert.ok(stack && "kubernetesVersion" in stack.outputs);
-        delete stack.outputs.kubernetesVersion;
+        const parsed = JSON.parse(state);
+        for (const { outputs } of parsed.deployment.resources.filter(({ urn }) => urn.endsWith("-node"))) {
+            delete outputs.update;
+        }
         return JSON.stringify(parsed);
     }
 

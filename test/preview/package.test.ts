@@ -40,6 +40,12 @@ describe("Pulumi package", function () {
         assert.ok(output.indexOf("w1-machine deleted") > output.indexOf("prod-w1-host deleted"), output);
     });
 
+    it("refuses a downgrade in the preview", () => {
+        cluster.configure(cluster.config({ kubernetesVersion: "1.36.3" }));
+        assert.throws(() => cluster.stack.planAsDiff(), /does not support downgrades/);
+        cluster.configure(cluster.config({}, ["m1", "m2", "m3"], []));
+    });
+
     it("follows a component that is renamed, and obeys its options", () => {
         const set = (path: string, value: string) =>
             assert.equal(

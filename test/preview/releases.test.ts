@@ -1,6 +1,7 @@
 import { strict as assert } from "node:assert";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { joinedMasters, previousCluster } from "../../components/cluster/previousCluster";
 import { stepTypes } from "../../components/pulumi/pluginTypes";
 import { projectFolder } from "../../toolchain/projectState";
 import { stackOfRelease } from "../support/engine/release";
@@ -30,6 +31,15 @@ for (const version of releases) {
         after(() => cluster?.remove());
 
         it("makes only the changes in the changelog, and deletes or replaces no steps", () => {
+            const { resources } = JSON.parse(cluster.stack.export()).deployment;
+            const previous = previousCluster(Object.fromEntries(resources.map((one) => [one.urn, one])), "release");
+            assert.deepEqual([...previous.joined].sort(), ["m1", "m2", "m3", "w1"]);
+            assert.equal(
+                joinedMasters(previous)
+                    .map((one) => one.kubernetesVersion)
+                    .join(),
+                "1.37.2,1.37.2,1.37.2",
+            );
             const plan = cluster.stack.plan();
             assertGolden(`plans/from-${version}.txt`, told(plan));
             const steps = plan.filter(({ type }) => stepTypes.includes(type));
@@ -44,7 +54,7 @@ for (const version of releases) {
                 const file = join(cluster.stack.folder, "index.ts");
                 const program = readFileSync(file, "utf8");
                 const renamed = '"renamed", $1, { aliases: [{ name: "release" }] });';
-                writeFileSync(file, program.replace(/(?<=new KubeadmCluster\()name, (.*)\);/, renamed));
+                writeFileSync(file, program.replace(/(?<=KubeadmCluster.create\()\S+, (.*)\);/, renamed));
                 const plan = told(cluster.stack.plan());
                 writeFileSync(file, program);
                 assert.match(plan, /^update \S+ renamed-w1-host/m);

@@ -5,11 +5,11 @@ import { nextSteps, recoveryInWords } from "../../cli/recover/recoveryInWords";
 import { restoreInWords } from "../../cli/recover/restorePlan";
 import type { Survey, Told } from "../../cli/recover/survey";
 import type { HostInState } from "../../cli/stack/clusterInState";
-import type { StepInState } from "../../components/cluster/stepsInState";
 import { summary } from "../../components/cluster/summary";
 import { planCluster } from "../../config/clusterPlan";
 import { smallCluster } from "../support/configs/examples";
 import { codeIn, type Page, pages } from "../support/docs";
+import { previousWith } from "../support/previousState";
 
 describe("output in the emergency procedures", () => {
     const all = pages();
@@ -50,8 +50,6 @@ describe("output in the emergency procedures", () => {
         const path = "docs/operations/scaling.md";
         const { masters } = parse(codeIn(page(path), "yaml")[0]);
         const plan = planCluster(smallCluster({ masters, ssh: { knownHosts: "./known_hosts" } }));
-        const names = ["first-master-found", "m1-join", "m2-join", "m3-join", "w1-join"];
-        const steps = names.map((name) => ({ name }) as StepInState);
-        assertShows(path, summary(plan, steps, "m1"));
+        assertShows(path, summary(plan, previousWith(["m1", "m2", "m3", "w1"]), "m1"));
     });
 });

@@ -1,25 +1,15 @@
 import { strict as assert } from "node:assert";
-import { stepsInState } from "../../../components/cluster/stepsInState";
-import { adviceForNewCluster, summary } from "../../../components/cluster/summary";
-import { clusterType } from "../../../components/pulumi/clusterTypes";
-import { commandType } from "../../../components/pulumi/pluginTypes";
+import { previousCluster } from "../../../components/cluster/previousCluster";
+import { adviceForNewCluster, endpointMessages, summary } from "../../../components/cluster/summary";
+import { checkVersion } from "../../../components/cluster/versionSkew";
 import { planCluster } from "../../../config/clusterPlan";
 import { smallCluster } from "../../support/configs/examples";
-
-function stateOf(cluster, hosts) {
-    const urn = (type, name) => `urn:pulumi:s::p::${clusterType}$${type}::${cluster}-${name}`;
-    const steps = ["first-master-found", ...hosts.map((host) => `${host}-join`)];
-    return {
-        [`urn:pulumi:s::p::${clusterType}::${cluster}`]: {},
-        [urn("random:index/randomUuid:RandomUuid", "id")]: { outputs: { result: `id of ${cluster}` } },
-        ...Object.fromEntries(steps.map((step) => [urn(commandType, step), {}])),
-    };
-}
+import { previousWith, stateOf } from "../../support/previousState";
 
 describe("summary of a run", () => {
     const all = ["m1", "m2", "m3", "w1"];
     const said = (state, id?, config = smallCluster()) =>
-        summary(planCluster(config), stepsInState(state, "prod", id), "m2");
+        summary(planCluster(config), previousCluster(state, "prod", id), "m2");
 
     it("names the version, the endpoint, and each host of a new cluster once", () => {
         assert.equal(
@@ -44,8 +34,41 @@ describe("summary of a run", () => {
     });
 
     it("advises encryption and the audit log only for a new cluster that has not decided", () => {
-        assert.match(adviceForNewCluster(smallCluster(), []).join(), /encryption: \{\}.*audit: "metadata"/);
-        assert.deepEqual(adviceForNewCluster(smallCluster({ encryption: false, audit: "metadata" }), []), []);
-        assert.deepEqual(adviceForNewCluster(smallCluster(), stepsInState(stateOf("prod", all), "prod")), []);
+        assert.match(
+            adviceForNewCluster(smallCluster(), previousWith([])).join(),
+            /encryption: \{\}.*audit: "metadata"/,
+        );
+        assert.deepEqual(
+            adviceForNewCluster(smallCluster({ encryption: false, audit: "metadata" }), previousWith([])),
+            [],
+        );
+        assert.deepEqual(adviceForNewCluster(smallCluster(), previousWith(all)), []);
+    });
+
+    it("invents no host after 'reset: true'", () => {
+        assert.match(said(stateOf("prod", all, { "w1-check-join": {} })), /No host joins or leaves/);
+        assert.match(said(stateOf("prod", [...all, "w1-check"])), /w1-check leaves/);
+    });
+
+    it("names a new endpoint, and other backends of the user's load balancer", () => {
+        const plan = planCluster(smallCluster({ loadBalancer: undefined, endpoint: "new.test:6443" }));
+        assert.deepEqual(endpointMessages(plan, previousWith(all)), []);
+        const messages = endpointMessages(plan, { ...previousWith(["m1"]), endpoint: "old.test:6443" });
+        assert.match(messages.join(), /must forward to 192.0.2.11:6443, .*from old.test:6443 to new.test:6443/);
+    });
+
+    it("refuses unsupported versions, but lets an unfinished upgrade go on or back", () => {
+        const check = (kubernetesVersion, ...versions) => {
+            const nodes = versions.map((one, index) => [`m${index + 1}-node`, { update: `/step maintain ${one} x` }]);
+            return checkVersion(
+                planCluster(smallCluster({ kubernetesVersion })),
+                previousWith(all, Object.fromEntries(nodes)),
+            ).join();
+        };
+        assert.equal(check("1.37.2", "1.37.2"), "");
+        assert.throws(() => check("1.37.2", "1.35.4"), /one minor version at a time/);
+        assert.throws(() => check("1.36.3", "1.37.2", "1.37.2"), /does not support downgrades/);
+        assert.match(check("1.37.2", "1.37.2", "1.36.3"), /^Kubernetes 1.36.3 to 1.37.2: programs/);
+        assert.match(check("1.36.3", "1.37.2", "1.36.3"), /^Kubernetes 1.37.2 to 1.36.3: .* go back/);
     });
 });

@@ -13,6 +13,7 @@ import {
     rejectedOnNodes,
 } from "../../support/configs/rejectedValues";
 import { assertGolden } from "../../support/golden";
+import { previousWith } from "../../support/previousState";
 
 function mistakesOf(config: unknown): string[] {
     const checked = check(config, undefined);
@@ -52,13 +53,10 @@ describe("values that kubeadm, kubelet or kube-proxy rejects", () => {
 
 describe("values that only kubeadm init or a join rejects", () => {
     const refusing =
-        (plan: ClusterPlan, ...steps: string[]) =>
+        (plan: ClusterPlan, ...joined: string[]) =>
         () =>
-            refuseFailingJoins(
-                plan,
-                steps.map((name) => ({ name, type: "" })),
-            );
-    const masters = ["first-master-found", "m1-join", "m2-join", "m3-join"];
+            refuseFailingJoins(plan, previousWith(joined));
+    const masters = ["m1", "m2", "m3"];
     const labelled = (value: string): Kubeadm => ({
         nodeRegistration: { kubeletExtraArgs: [{ name: "node-labels", value }] },
     });
@@ -74,7 +72,7 @@ describe("values that only kubeadm init or a join rejects", () => {
         const kubeadm = labelled("a=b,node-role.kubernetes.io/worker=");
         const plan = planCluster(smallCluster({ kubeadm }));
         assert.throws(refusing(plan), /^ConfigError: 1 mistake.*\n.*node-role\.kubernetes\.io\/worker, which kubelet/);
-        refusing(plan, ...masters, "w1-join")();
+        refusing(plan, ...masters, "w1")();
         const workers = [{ name: "w1", host: "192.0.2.21", hostKey, kubeadm }] as ClusterConfig["workers"];
         assert.throws(refusing(planCluster(smallCluster({ workers })), ...masters), /w1: kubeadm\.nodeRegistration/);
     });

@@ -1,0 +1,75 @@
+import type * as pulumi from "@pulumi/pulumi";
+import { type ClusterPlan, planCluster } from "../../config/clusterPlan";
+import type { ClusterConfig } from "../../config/schema/cluster";
+import type { SshSecrets } from "../../config/sshSecrets";
+import { rememberedSecrets } from "../../config/validation/secrets";
+import { addonManifests, type LoadedManifest } from "../addons/loadManifest";
+import { type NetworkManifest, networkManifest } from "../addons/networkManifest";
+import { requireSecretAccessKey } from "../etcd/snapshotStore";
+import { loggingRequests } from "../hostFiles/auditPolicy";
+import { authenticating } from "../hostFiles/authentication";
+import { refusingRevokedNodes } from "../hostFiles/revocation";
+import { requireEtcdClientKey } from "../pki/etcdClient";
+import type { RecoveredValues } from "../pki/recovered";
+import { SshAccess } from "../ssh/sshAccess";
+import type { AppliedConfig } from "./clusterRecord";
+import { Recovery } from "./recovery";
+import { chooseRunner, commandRunnerWarnings, type RunnerName } from "./runnerChoice";
+
+export interface KubeadmClusterArgs extends ClusterConfig, SshSecrets {
+    /** Key of the client certificate for a user-provided etcd (`etcd.topology: existing`), a secret: PEM. */
+    etcdClientKey?: pulumi.Input<string>;
+    /** Secret of `snapshots.s3.accessKeyId`. */
+    s3SecretAccessKey?: pulumi.Input<string>;
+    /** Number of masters in use, from the start of the list. Default: all. */
+    masterCount?: number;
+    /** Resources that a host needs, such as its machine, by the host's name. `KubeadmCluster.create` finds them itself. */
+    machines?: Record<string, pulumi.Resource[]>;
+    /** What `recover --state` has written to the state. `KubeadmCluster.create` reads it itself. */
+    recovered?: RecoveredValues;
+}
+
+/** A cluster's arguments after their checks, with the files that they name. */
+export interface ClusterInputs extends Pick<KubeadmClusterArgs, "etcdClientKey" | "s3SecretAccessKey"> {
+    name: string;
+    plan: ClusterPlan;
+    applied: AppliedConfig;
+    runnerName: RunnerName;
+    access: SshAccess;
+    recovery?: Recovery;
+    /** That of the pod network, if it has one. */
+    manifest?: NetworkManifest;
+    /** Those of `addons`, by name. */
+    manifests: Map<string, LoadedManifest>;
+    warnings: string[];
+}
+
+/** Registers nothing. @throws ConfigError */
+export function readInputs(name: string, args: KubeadmClusterArgs): ClusterInputs {
+    const { masterCount, machines, recovered, etcdClientKey, s3SecretAccessKey, ...rest } = args;
+    const { sshPrivateKey, sshPrivateKeyPassword, sudoPassword, sudoPasswords, ...config } = rest;
+    const recovery = recovered && new Recovery(name, recovered);
+    const planned = loggingRequests(authenticating(refusingRevokedNodes(planCluster(config, masterCount, name))));
+    const plan = recovery?.withRouterId(planned) ?? planned;
+    recovery?.refuseNewEtcdMembers(plan);
+    requireEtcdClientKey(plan, etcdClientKey);
+    requireSecretAccessKey(plan, s3SecretAccessKey);
+    const runnerName = chooseRunner(plan);
+    const secrets = { sshPrivateKey, sshPrivateKeyPassword, sudoPassword, sudoPasswords };
+    const access = new SshAccess(plan, secrets, machines, runnerName);
+    const applied: AppliedConfig = { config, masterCount, secrets: [...rememberedSecrets()] };
+    const ofRunner = runnerName === "command" ? commandRunnerWarnings(plan, process.env.SSH_AUTH_SOCK) : [];
+    return {
+        name,
+        plan,
+        applied,
+        runnerName,
+        access,
+        recovery,
+        etcdClientKey,
+        s3SecretAccessKey,
+        manifest: networkManifest(plan, name),
+        manifests: addonManifests(plan, name),
+        warnings: [...plan.warnings, ...ofRunner],
+    };
+}

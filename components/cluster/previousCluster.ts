@@ -1,0 +1,124 @@
+import type { NetworkPart } from "../addons/networkChange";
+import type { Role } from "../hostFiles/hostSettings";
+import { maintainedVersion } from "../hostFiles/maintainCommand";
+import { clusterType, loadBalancerType } from "../pulumi/clusterTypes";
+import type { ResourceOutputs } from "../pulumi/lastOutputs";
+import { etcdMemberType, masterType } from "../pulumi/nodeTypes";
+import { stepTypes } from "../pulumi/pluginTypes";
+import type { Kind } from "../pulumi/resourceNames";
+import { parseUrn, type Urn } from "../pulumi/urn";
+
+/** A cluster as the last run has left it in the state. Names of resources lack that of the cluster: "m1-join". */
+export interface PreviousCluster {
+    /** Those that have been prepared, by name. */
+    hosts: Map<string, PreviousHost>;
+    /** Names of the masters, workers and etcd members that have joined. */
+    joined: Set<string>;
+    /** Whether `kubeadm init` or the adoption has succeeded. */
+    isInitialized: boolean;
+    /** Whether the cluster has ever run, also if `recover` has dropped its steps since. */
+    hasRun: boolean;
+    endpoint?: string;
+    steps: StepInState[];
+    /** The stdout of its commands, by their names. */
+    reports: Map<string, string>;
+    /** The objects or the release of its pod network. */
+    network: NetworkPart[];
+}
+
+export interface PreviousHost {
+    name: string;
+    role: Role;
+    /** Of a node. */
+    kubernetesVersion?: string;
+}
+
+export interface StepInState {
+    name: string;
+    type: string;
+}
+
+interface Resource extends Urn {
+    outputs: Record<string, unknown>;
+}
+
+/** By the type of a step's parent. Any other is that of a worker, which lacks its component in states before 0.3.0. */
+const roles: Record<string, Role> = {
+    [masterType]: "master",
+    [etcdMemberType]: "etcd",
+    [loadBalancerType]: "load-balancer",
+};
+
+/** @param id finds the cluster if this run renames it */
+export function previousCluster(state: ResourceOutputs, cluster: string, id?: string): PreviousCluster {
+    const { outputs, resources } = findCluster(state, cluster, id);
+    const steps = resources.filter(({ type }) => stepTypes.includes(type));
+    const commands = [...steps, ...resources.filter(({ type }) => type === "command:local:Command")];
+    const isInitialized = steps.some(({ name }) => name === "first-master-found");
+    return {
+        ...hostsOf(steps),
+        isInitialized,
+        // A refused first run leaves the id and the keys. But only a run that passes the checks gives the component outputs.
+        hasRun: isInitialized || Object.keys(outputs).length > 0,
+        endpoint: outputs.endpoint as string | undefined,
+        steps: steps.map(({ type, name }) => ({ type, name })),
+        reports: new Map(commands.map(({ name, outputs }) => [name, String(outputs.stdout ?? "")])),
+        network: networkOf(resources),
+    };
+}
+
+export function joinedMasters({ hosts, joined }: PreviousCluster): PreviousHost[] {
+    return [...hosts.values()].filter(({ name, role }) => role === "master" && joined.has(name));
+}
+
+/** Finds the hosts by their first steps. A later one can be mistaken: "w2-check-join" is no join of "w2-check". */
+function hostsOf(steps: Resource[]): Pick<PreviousCluster, "hosts" | "joined"> {
+    const byName = new Map(steps.map((step) => [step.name, step]));
+    const stepOf = (host: string, kind: Kind): Resource | undefined => byName.get(`${host}-${kind}`);
+    const hosts = new Map<string, PreviousHost>();
+    for (const step of steps) {
+        const name = /^(.+)-(host|prepare|install-load-balancer)$/.exec(step.name)?.[1];
+        if (name) {
+            const role = roles[step.types[step.types.length - 2]] ?? "worker";
+            hosts.set(name, {
+                name,
+                role,
+                kubernetesVersion: maintainedVersion(String(stepOf(name, "node")?.outputs.update)),
+            });
+        }
+    }
+    const joined = [...hosts.keys()].filter((name) => stepOf(name, "join") ?? stepOf(name, "join-etcd"));
+    return { hosts, joined: new Set(joined) };
+}
+
+function networkOf(resources: Resource[]): NetworkPart[] {
+    const network = /^addons-network(-|$)/;
+    return resources
+        .filter(({ type, name }) => /^kubernetes:.*(?<!Patch)$/.test(type) && network.test(name))
+        .map(({ type, name, outputs }) => ({ type, name: name.replace(network, ""), outputs }));
+}
+
+/**
+ * The outputs of a cluster's component, and the resources below it. The engine does not return parents, so names decide: a
+ * resource belongs to the cluster with the longest name that fits.
+ */
+function findCluster(
+    state: ResourceOutputs,
+    cluster: string,
+    id?: string,
+): { outputs: Resource["outputs"]; resources: Resource[] } {
+    const all = Object.entries(state)
+        .map(([urn, resource]) => ({ ...parseUrn(urn), outputs: resource?.outputs ?? {} }))
+        .filter(({ types }) => types.includes(clusterType));
+    const own =
+        all.find(({ outputs }) => id !== undefined && outputs.result === id)?.name.replace(/-id$/, "") ?? cluster;
+    const clusters = all.filter(({ type }) => type === clusterType);
+    const longer = clusters.filter(({ name }) => name.length > own.length);
+    return {
+        outputs: clusters.find(({ name }) => name === own)?.outputs ?? {},
+        resources: all
+            .filter(({ name }) => name.startsWith(`${own}-`))
+            .filter(({ name }) => !longer.some((other) => name.startsWith(`${other.name}-`)))
+            .map((resource) => ({ ...resource, name: resource.name.slice(own.length + 1) })),
+    };
+}
