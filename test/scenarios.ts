@@ -35,6 +35,15 @@ export const parts: Record<string, string[]> = {
         "lostEtcdCa",
         "rotationExternalEtcd",
     ],
+    loadBalancers: [
+        "virtualIp",
+        "ownLoadBalancer",
+        "endpoint",
+        "maintenance",
+        "lostState",
+        "loadBalancersOnMasters",
+        "drift",
+    ],
     features: ["addons", "secrets", "verify", "servingCertificates", "oidc", "defragment", "leadership", "cisProfile"],
 };
 
@@ -45,6 +54,7 @@ export const groups: Record<string, string[]> = {
     externalEtcdChanges: ["etcdHosts", "existingEtcd", "lostNodesExternalEtcd"],
     leaving: ["leavingWorkers", "leavingMasters"],
     lostStateExternalEtcd: ["lostEtcdCa", "rotationExternalEtcd"],
+    operations: ["maintenance", "lostState", "defragment", "cisProfile"],
     recover: ["lostObjects", "lostQuorum"],
     rotation: ["rotationExternalEtcd", "rotationStacked"],
     upgradeInterrupted: ["upgradeTakenBack"],
@@ -63,6 +73,8 @@ export const scenarios: Record<string, string> = {
         "An interrupted `kubeadm init`, hosts of another cluster, drains, a failed join, lost objects, snapshots in S3 and the loss of all hosts, a lost quorum, and masters that are replaced and removed",
     externalEtcd:
         "With the plugin: upgrade Kubernetes and etcd, defragment, renew certificates, use your own etcd, patch hosts, lose all masters or members, add and replace members, lose the state, and rotate the CAs",
+    loadBalancers:
+        "Failovers of a virtual IP address, HAProxy, changes of the endpoint, patches and reboots, a lost state, an upgrade with load balancers on the masters, and changes by hand",
     features:
         "Add-ons and `cloudProvider`, no leaked secret, a revoked worker, what `verify` finds, kubelets' serving certificates, `oidc` with a real issuer, a full etcd, moves of etcd's leadership, and `profile: cis`",
     hosts: "Hosts with different networks, shells and SSH settings, a proxy, and Debian 13",
@@ -85,15 +97,6 @@ export const scenarios: Record<string, string> = {
     dualStack: "Pods, Services and DNS in IPv4 and IPv6, SSH over IPv6, a reboot, and a worker that leaves",
     maintenanceWithCommands:
         "Patches and reboots with load balancers on the masters, an external etcd with dnf, and a host that returns too late",
-    virtualIp: "Two load balancers: power cuts, a dead nginx or keepalived, blocked VRRP, replacement",
-    ownLoadBalancer: "HAProxy with the example's configuration",
-    endpoint: "Change the endpoint to a virtual IP address and to a DNS name, with interruptions",
-    maintenance: "Patch and reboot three masters, two workers and two load balancers, with an interruption",
-    lostState:
-        "Recover a lost state with `profile: cis`, a virtual IP address and add-ons. Destroy the former stack, grow and upgrade",
-    loadBalancersOnMasters: "Load balancers on the masters: an upgrade, a power cut, a leaving and a lost master",
-    drift: "Changes by hand are reported and undone",
-    operations: "Add `oidc`, patch and reboot all hosts, defragment etcd and recover a lost state, while clients write",
     adopt: "Adopt one master and a worker, grow to five masters, and remove the adopted one",
     adoptContainerd: "Adopt a cluster with containerd 1.7",
     adoptOthers: "Adopt three masters, or an earlier Kubernetes version. Interrupt an adoption, and undo it",

@@ -1,8 +1,8 @@
 import { strict as assert } from "node:assert";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ClusterStatus } from "../../cli/status/clusterStatus";
-import { earlierVersions, newestVersion } from "../../toolchain/kubernetes/releases";
-import { LabCluster } from "../support/lab/labCluster";
+import { holders, onMasters, virtualAddress } from "../support/lab/loadBalancers";
+import { cluster, describePart } from "../support/lab/parts";
 
 /** A change by hand. */
 interface Change {
@@ -94,38 +94,24 @@ const ofWorker: Change[] = [
 ];
 
 const ofLoadBalancer: Change[] = [
-    edited("lb2", "/etc/kubeadm-ha/nginx.conf"),
-    edited("lb2", "/etc/kubeadm-ha/keepalived.conf"),
-    edited("lb2", "/etc/systemd/system/kubeadm-ha-load-balancer.service"),
+    edited("m3-lb", "/etc/kubeadm-ha/nginx.conf"),
+    edited("m3-lb", "/etc/kubeadm-ha/keepalived.conf"),
+    edited("m3-lb", "/etc/systemd/system/kubeadm-ha-load-balancer.service"),
     {
-        host: "lb2",
+        host: "m3-lb",
         make: "systemctl stop kubeadm-ha-health-check",
         undo: "systemctl start kubeadm-ha-health-check",
         shown: "kubeadm-ha-health-check does not run",
     },
 ];
 
-describe("changes by hand @long", function () {
-    this.timeout(900_000);
-    this.bail(true);
-
-    let { kubernetes: kubernetesVersion } = earlierVersions[0];
-    let cluster: LabCluster;
-
-    before(async () => {
-        cluster = new LabCluster("drift");
-        await cluster.lab.up(["lb", "lb2", "m1", "m2", "m3", "w1", "w2"]);
-        declare(["m1", "m2"], ["w1"]);
-        cluster.stack.upOrThrow();
-    });
-    after(() => cluster?.remove());
-
-    it("are not reported for a new cluster", () => shows([]));
-
-    // The next test needs the third master: etcd has no quorum while one of two members restarts.
-    it("are not reported after the cluster has grown", async () => {
-        declare(["m1", "m2", "m3"], ["w1", "w2"]);
-        cluster.stack.upOrThrow();
+describePart("changes by hand", { hosts: ["m1", "m2", "m3", "w1"], settings: onMasters }, () => {
+    it("are not reported after the changes that 'pulumi up' has made", async () => {
+        await shows([]);
+        cluster.upWithHosts(
+            { w1: { labels: { "example.com/disk": "ssd" } } },
+            { ...cluster.withPlugin(), drift: true },
+        );
         await shows([]);
     });
 
@@ -138,9 +124,9 @@ describe("changes by hand @long", function () {
         kubectl("taint", "node", "w1", "example.com/by=hand:NoSchedule");
         kubectl("taint", "node", "m1", "node-role.kubernetes.io/control-plane-");
         kubectl("label", "node", "w1", "example.com/disk-");
-        await cluster.lab.ssh("m1", `${etcdctl} add other --learner --peer-urls=https://192.0.2.99:2380`);
+        await cluster.lab.ssh("m1", `${etcdctl} add other --learner --peer-urls=https://${virtualAddress(99)}:2380`);
         for (const { host, make } of changes) {
-            await cluster.lab.ssh(host, make);
+            await cluster.lab.ssh(host.replace("-lb", ""), make);
         }
         const inCluster = [
             "w1: is cordoned",
@@ -180,29 +166,10 @@ describe("changes by hand @long", function () {
         assert.equal(refreshed.status, 0, refreshed.output);
     });
 
-    it("are not reported after the cluster has shrunk and been upgraded", async () => {
-        declare(["m1", "m3"], ["w2"]);
-        cluster.stack.upOrThrow();
-        await shows([]);
-        kubernetesVersion = newestVersion.kubernetes;
-        declare(["m1", "m3"], ["w2"]);
-        cluster.stack.upOrThrow();
-        await shows([]);
+    it("do not hold up 'pulumi destroy', after which no host has the virtual IP address", async () => {
+        cluster.destroy();
+        assert.deepEqual(await holders(), []);
     });
-
-    function declare(masters: string[], workers: string[]): void {
-        const host = (name: string) => cluster.lab.host(name).address;
-        const config = cluster.config(masters, workers, {
-            drift: true,
-            kubernetesVersion,
-            packages: { source: "bundle", url: `file:///media/kubeadm-ha/${kubernetesVersion}` },
-            loadBalancer: undefined,
-            loadBalancers: ["lb", "lb2"].map((name) => ({ name, host: host(name) })),
-            virtualIp: { address: host("lb").replace(/\d+$/, "100") },
-        });
-        const labelled = config.workers?.map((worker) => ({ ...worker, labels: { "example.com/disk": "ssd" } }));
-        cluster.stack.configure({ cluster: { ...config, workers: labelled } });
-    }
 
     /** The status has exactly these problems. Waits, because changed static pods restart. */
     async function shows(wanted: string[]): Promise<void> {

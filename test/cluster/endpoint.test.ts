@@ -1,55 +1,41 @@
 import { strict as assert } from "node:assert";
-import type { ClusterConfig } from "../../config/schema/cluster";
-import { LabCluster } from "../support/lab/labCluster";
+import { virtualAddress, withVirtualIp } from "../support/lab/loadBalancers";
+import { cluster, describePart } from "../support/lab/parts";
 
-describe("endpoint of an existing cluster @long", function () {
-    this.timeout(1_200_000);
-    this.bail(true);
+const single = (name: string) => ({ loadBalancer: { host: cluster.addressOf(name) }, endpoint: undefined });
+const at = (name: string) => `${cluster.addressOf(name)}:6443`;
 
+describePart("endpoint of an existing cluster", { hosts: ["m1", "m2", "w1"], settings: () => single("lb") }, () => {
     const name = "api.example.com";
     const old = "/root/old.conf";
-    let cluster: LabCluster;
     let address: string;
-    let loadBalancers: { name: string; host: string }[];
 
     before(async () => {
-        cluster = new LabCluster("endpoint");
-        await cluster.lab.up(["lb", "lb2", "m1", "m2", "m3", "w1"]);
-        address = cluster.lab.host("lb").address.replace(/\d+$/, "100");
-        loadBalancers = ["lb", "lb2"].map((balancer) => ({ name: balancer, host: cluster.lab.host(balancer).address }));
-        declare({});
-        cluster.stack.upOrThrow();
+        await cluster.lab.up(["lb2", "m3"]);
+        address = virtualAddress();
         await cluster.lab.ssh("m1", `cp /etc/kubernetes/admin.conf ${old}`);
     });
-    after(() => cluster?.remove());
 
     it("stays if the new one does not lead to the masters, and the error names both", async () => {
-        declare({ loadBalancer: undefined, endpoint: `${cluster.lab.host("lb2").address}:6443` });
-        const { status, output } = cluster.stack.up();
-        assert.notEqual(status, 0);
-        assert.match(
-            output,
+        cluster.upFails(
+            { loadBalancer: undefined, endpoint: at("lb2") },
             /the new endpoint \S+\.9:6443 does not lead to .* set cluster.endpoint back to \S+\.10:6443/s,
         );
-        declare({});
-        cluster.stack.upOrThrow();
-        await usedBy(`${cluster.lab.host("lb").address}:6443`);
+        cluster.up(single("lb"));
+        await usedBy(at("lb"));
     });
 
     it("moves away from a load balancer that is down for good", async () => {
         await cluster.lab.crash("lb");
-        const { host } = loadBalancers[1];
-        declare({ loadBalancer: { host } });
-        cluster.stack.upOrThrow();
-        await usedBy(`${host}:6443`);
+        cluster.up(single("lb2"));
+        await usedBy(at("lb2"));
         await cluster.lab.start("lb");
-        declare({});
-        cluster.stack.upOrThrow();
+        cluster.up(single("lb"));
         await cluster.lab.ssh("lb2", "/usr/local/lib/kubeadm-ha/step remove-load-balancer </dev/null");
     });
 
     it("becomes the virtual IP address of two load balancers, without failed requests, if steps are interrupted", async () => {
-        declare({ loadBalancer: undefined, loadBalancers, virtualIp: { address } });
+        cluster.change(withVirtualIp());
         await cluster.underWrites(async () => {
             await cluster.upCutOff("m2", "prepare", "init phase certs apiserver");
             await cluster.upCutOff("m1", "grant-access", "patch daemonset kube-proxy");
@@ -61,16 +47,10 @@ describe("endpoint of an existing cluster @long", function () {
     });
 
     it("goes back after the step of a worker has failed, before or after it moved", async () => {
-        declare({
-            loadBalancer: undefined,
-            loadBalancers,
-            virtualIp: { address },
-            endpoint: `${loadBalancers[1].host}:6443`,
-        });
+        cluster.change({ endpoint: at("lb2") });
         await cluster.upCutOff("w1", "maintain", "$ systemctl start kubelet");
         await cluster.upCutOff("w1", "maintain", "upgrade node phase kubelet-config");
-        declare({ loadBalancer: undefined, loadBalancers, virtualIp: { address } });
-        cluster.stack.upOrThrow();
+        cluster.up({ endpoint: undefined });
         await usedBy(`${address}:6443`);
     });
 
@@ -79,23 +59,18 @@ describe("endpoint of an existing cluster @long", function () {
             await cluster.lab.ssh(host, `echo ${address} ${name} >>/etc/hosts`);
         }
         cluster.stack.names = { [name]: address };
-        declare({ loadBalancer: undefined, loadBalancers, virtualIp: { address }, endpoint: `${name}:6443` });
-        await cluster.underWrites(() => cluster.stack.upOrThrow());
+        await cluster.underWrites(() => cluster.up({ endpoint: `${name}:6443` }));
         await usedBy(`${name}:6443`);
     });
 
     it("is also answered at its former addresses by a master that joins later", async () => {
-        declare({ loadBalancer: undefined, loadBalancers, virtualIp: { address }, endpoint: `${name}:6443` }, [
-            "m1",
-            "m2",
-            "m3",
-        ]);
-        cluster.stack.upOrThrow();
+        await cluster.add("m3");
+        cluster.up();
         const { stdout } = await cluster.lab.ssh(
             "m3",
             "openssl x509 -in /etc/kubernetes/pki/apiserver.crt -noout -ext subjectAltName",
         );
-        for (const one of [name, address, loadBalancers[0].host]) {
+        for (const one of [name, address, cluster.addressOf("lb")]) {
             assert.ok(stdout.includes(`:${one}`), stdout);
         }
         await cluster.lab.ssh("m1", `for i in 1 2 3 4 5 6; do kubectl --kubeconfig ${old} get nodes || exit 1; done`);
@@ -103,23 +78,11 @@ describe("endpoint of an existing cluster @long", function () {
     });
 
     it("refuses another virtual IP address while nodes may use the present one", () => {
-        declare(
-            {
-                loadBalancer: undefined,
-                loadBalancers,
-                virtualIp: { address: address.replace("100", "101") },
-                endpoint: `${name}:6443`,
-            },
-            ["m1", "m2", "m3"],
+        cluster.upFails(
+            { virtualIp: { address: virtualAddress(101) } },
+            /the virtual IP address cannot change from \S+\.100 to \S+\.101 in one run/,
         );
-        const { status, output } = cluster.stack.up();
-        assert.notEqual(status, 0);
-        assert.match(output, /the virtual IP address cannot change from \S+\.100 to \S+\.101 in one run/);
     });
-
-    function declare(changes: Partial<ClusterConfig>, masters = ["m1", "m2"]): void {
-        cluster.stack.configure({ cluster: cluster.config(masters, ["w1"], changes) });
-    }
 
     /** Checks that all nodes are Ready, and that everything in the cluster uses this endpoint. */
     async function usedBy(endpoint: string): Promise<void> {

@@ -2,36 +2,39 @@ import { strict as assert } from "node:assert";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { addonFiles } from "../support/addonFiles";
+import { virtualAddress, withVirtualIp } from "../support/lab/loadBalancers";
 import { loseState, recoverAndUp, recoverState, runningOn, withLostState } from "../support/lab/lostState";
-import { from, to, UpgradeCluster } from "../support/lab/upgradeCluster";
+import { OidcIssuer } from "../support/lab/oidcIssuer";
+import { cluster, describePart } from "../support/lab/parts";
 
-describe("a cluster whose state is lost @long", function () {
-    this.timeout(1_200_000);
-    this.bail(true);
+const nodes = ["m1", "m2", "w1"];
 
-    const nodes = ["m1", "m2", "w1"];
+describePart("a cluster whose state is lost", {}, () => {
     const hosts = ["lb", "lb2", ...nodes];
     const password = "a password in the stack file";
-    let cluster: UpgradeCluster;
+    let issuer: OidcIssuer;
+    let peopleKubeconfig: string;
     let lost: string;
     let running: string[];
 
     before(async () => {
-        cluster = new UpgradeCluster("loststate");
-        cluster.masters = ["m1", "m2"];
-        await cluster.lab.up([...hosts, "m3"]);
-        declare(from, { changed: "before", removed: "before" });
-        cluster.stack.upOrThrow();
+        await cluster.lab.up(hosts);
+        await cluster.keepOnly(nodes);
+        issuer = await OidcIssuer.beside(cluster);
+        declare({ changed: "before", removed: "before" });
+        const virtualIp = { address: virtualAddress(), failover: "relaxed" as const };
+        cluster.up({ ...withVirtualIp(), virtualIp, profile: "cis", oidc: [issuer.settings], protect: false });
         cluster.kubectl("create", "secret", "generic", "kept", "--from-literal=word=unmistakable");
+        peopleKubeconfig = cluster.stack.output("oidcKubeconfig");
         cluster.readyNodes();
         running = await runningOn(cluster, nodes);
     });
-    after(() => cluster?.remove());
+    after(() => issuer?.stop());
 
     it("is not taken into a stack that has a state", () => {
         const { status, output } = recoverState(cluster.stack);
         assert.equal(status, 1);
-        assert.match(output, /The state of the stack loststate is not empty/);
+        assert.match(output, /The state of the stack shared is not empty/);
     });
 
     it("is taken into an empty stack, also after an interruption; nothing restarts, and no request fails", async () => {
@@ -49,6 +52,7 @@ describe("a cluster whose state is lost @long", function () {
                 [output, ...cluster.stack.stateFiles().map((file) => readFileSync(file, "utf8"))].join(),
                 new RegExp(`PRIVATE KEY|${password}`),
             );
+            assert.doesNotMatch(output, /Maintenance round/);
         });
         const ids = new Set(await onHosts("cat /var/lib/kubeadm-ha/cluster-id/*"));
         assert.deepEqual([ids.size, ids.has(formerId)], [1, false]);
@@ -59,8 +63,7 @@ describe("a cluster whose state is lost @long", function () {
 
     it("is left alone by the former stack, which removes a worker and is destroyed", async () => {
         withLostState(cluster.stack, lost, () => {
-            declare(from, { changed: "before", removed: "before" }, []);
-            assert.match(cluster.stack.up().output, /step departures failed: this host belongs to another cluster/);
+            cluster.upFails({ workers: [] }, /step departures failed: this host belongs to another cluster/);
             const { output } = cluster.stack.pulumi(["destroy", "--yes", "--skip-preview", "--continue-on-error"]);
             assert.match(output, /m1: now belongs to another cluster, and is left unchanged/);
         });
@@ -69,10 +72,10 @@ describe("a cluster whose state is lost @long", function () {
     });
 
     it("gets a master that reads the old Secrets, and takes changes of add-ons and labels", async () => {
-        cluster.masters.push("m3");
-        declare(from, { changed: "after" });
-        cluster.stack.upOrThrow();
-        await cluster.consistsOf(cluster.masters, ["w1"]);
+        await cluster.add("m3");
+        declare({ changed: "after" });
+        cluster.up();
+        await cluster.hasItsHosts();
         const get = (object: string, path: string, ...more: string[]) =>
             cluster.kubectl("get", object, `--output=jsonpath={${path}}`, ...more);
         const onNewMaster = `--server=https://${cluster.lab.host("m3").address}:6443`;
@@ -88,34 +91,30 @@ describe("a cluster whose state is lost @long", function () {
         assert.deepEqual(greeting, ["after", password]);
     });
 
-    it("is upgraded without failed requests", async () => {
-        declare(to, { changed: "after" });
-        await cluster.underWrites(() => cluster.stack.upOrThrow());
-        await cluster.isUpgraded();
-        assert.deepEqual(cluster.stack.plan(), []);
+    it("still accepts people's kubeconfig", () => {
+        const word = issuer.kubectl(peopleKubeconfig, "alice", "get", "secret/kept", "--output=jsonpath={.data.word}");
+        assert.equal(word, btoa("unmistakable"));
+    });
+
+    it("removes the add-ons that it has taken over", () => {
+        cluster.secrets = {};
+        cluster.up({ addons: undefined });
+        assert.equal(cluster.kubectl("get", "configmap/words", "--ignore-not-found"), "");
     });
 
     /** @param words the labels of an add-on and of the worker, and a value of a chart */
-    function declare(version: string, words: Record<string, string>, workers = ["w1"]): void {
-        const { lab, stack, masters } = cluster;
+    function declare(words: Record<string, string>): void {
+        const { stack } = cluster;
         const manifest = join(stack.folder, "words.yaml");
         writeFileSync(
             manifest,
             JSON.stringify({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "words", labels: words } }),
         );
         const { greeting, kinds, sample } = addonFiles(stack.folder);
-        stack.configure({
-            cluster: cluster.config(masters, [], {
-                kubernetesVersion: version,
-                packages: { source: "bundle", url: `file:///media/kubeadm-ha/${version}` },
-                profile: "cis",
-                workers: workers.map((name) => ({ name, host: lab.host(name).address, labels: words })),
-                loadBalancer: undefined,
-                loadBalancers: ["lb", "lb2"].map((name) => ({ name, host: lab.host(name).address })),
-                virtualIp: { address: lab.host("lb").address.replace(/\d+$/, "100"), failover: "relaxed" },
-                addons: [{ ...greeting, values: { words: words.changed } }, kinds, sample, { name: "words", manifest }],
-            }),
-            secrets: { "cluster.addons[0].values.passwords[0]": password },
+        cluster.secrets = { "cluster.addons[0].values.passwords[0]": password };
+        cluster.change({
+            ...cluster.hostsWith({ w1: { labels: words } }),
+            addons: [{ ...greeting, values: { words: words.changed } }, kinds, sample, { name: "words", manifest }],
         });
     }
 

@@ -1,37 +1,29 @@
 import { strict as assert } from "node:assert";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { ClusterConfig } from "../../config/schema/cluster";
 import { projectFolder } from "../../toolchain/projectState";
-import { LabCluster } from "../support/lab/labCluster";
+import { cluster, describePart } from "../support/lab/parts";
 
-describe("user-provided load balancer @long", function () {
-    this.timeout(900_000);
-    this.bail(true);
+describePart("user-provided load balancer", { hosts: ["m1"], creates: true }, () => {
+    const haproxy = "w3";
+    const own = () => ({ loadBalancer: undefined, endpoint: `${cluster.addressOf(haproxy)}:6443` });
+    const backends = () => cluster.masters.map((name) => `${cluster.addressOf(name)}:6443`);
 
-    let cluster: LabCluster;
-
-    before(async () => {
-        cluster = new LabCluster("own-lb");
-        await cluster.lab.up(["lb", "lb2", "m1", "m2", "m3"]);
-        await runHaproxy();
-    });
-    after(() => cluster?.remove());
-
-    it("is HAProxy with the example's configuration", () => {
-        declare(["m1", "m2"]);
-        cluster.stack.upOrThrow();
-        assert.deepEqual(cluster.readyNodes(), ["m1", "m2"]);
-        assert.deepEqual(JSON.parse(cluster.stack.output("backends")), backends(["m1", "m2"]));
+    it("is HAProxy with the example's configuration", async () => {
+        const example = readFileSync(join(projectFolder, "examples", "load-balancer", "haproxy.cfg"), "utf8");
+        const stdin = example.replaceAll("192.0.2", cluster.lab.subnet);
+        await cluster.lab.up([haproxy]);
+        await cluster.lab.ssh(haproxy, "cat >/etc/haproxy/haproxy.cfg && systemctl restart haproxy", { stdin });
+        cluster.up(own());
+        await cluster.hasItsHosts();
     });
 
     it("gets the new list of backends in the preview, and new masters without failed requests", async () => {
-        declare(["m1", "m2", "m3"]);
-        const run = await cluster.underWrites(async () => {
-            const { status, output } = await cluster.stack.upWatched();
-            assert.equal(status, 0, output);
-            assert.match(output, new RegExp(`must forward to ${backends(["m1", "m2", "m3"]).join(", ")}`));
-        });
+        await cluster.add("m2", "m3");
+        const run = await cluster.underWrites(() =>
+            assert.match(cluster.up(), new RegExp(`must forward to ${backends().join(", ")}`)),
+        );
+        assert.deepEqual(JSON.parse(cluster.stack.output("backends")), backends());
         assert.deepEqual(run.watchBreaks, []);
     });
 
@@ -44,59 +36,25 @@ describe("user-provided load balancer @long", function () {
                 );
         assert.deepEqual(findingsOf(), []);
         const change = (words: string) =>
-            cluster.lab.ssh("lb", `sed -i '${words}' /etc/haproxy/haproxy.cfg && systemctl reload haproxy`);
+            cluster.lab.ssh(haproxy, `sed -i '${words}' /etc/haproxy/haproxy.cfg && systemctl reload haproxy`);
         await change("s/^ *server m2/#&/");
         assert.deepEqual(findingsOf(), ["m2"]);
         await change("s/^#\\( *server\\)/\\1/");
     });
 
     it("routes around masters that restart for new settings, without failed requests", async () => {
-        declare(["m1", "m2", "m3"], [{ name: "v", value: "1" }]);
-        await cluster.underWrites(() => cluster.stack.upOrThrow());
-        assert.deepEqual(cluster.stack.plan(), []);
+        const apiServer = { extraArgs: [{ name: "v", value: "1" }] };
+        await cluster.underWrites(() => cluster.up(cluster.kubeadmWith({ clusterConfiguration: { apiServer } })));
+        await cluster.isSettled();
+        cluster.upWithHosts({ m3: null });
     });
 
     it("gives way to a load balancer of kubeadm-ha and back, without failed requests", async () => {
-        const balancer = { host: cluster.lab.host("lb2").address };
-        declare(["m1", "m2", "m3"], [], { loadBalancer: balancer, endpoint: undefined });
-        await cluster.underWrites(() => cluster.stack.upOrThrow());
-        assert.equal(cluster.stack.output("endpoint"), `${balancer.host}:6443`);
-        declare(["m1", "m2", "m3"], [], { loadBalancer: balancer });
-        await cluster.underWrites(() => cluster.stack.upOrThrow());
-        declare(["m1", "m2", "m3"]);
-        await cluster.underWrites(() => cluster.stack.upOrThrow());
-        assert.deepEqual(cluster.stack.plan(), []);
+        const loadBalancer = { host: cluster.addressOf("lb") };
+        await cluster.underWrites(() => cluster.up({ loadBalancer, endpoint: undefined }));
+        assert.equal(cluster.stack.output("endpoint"), `${loadBalancer.host}:6443`);
+        await cluster.underWrites(() => cluster.up({ ...own(), loadBalancer }));
+        await cluster.underWrites(() => cluster.up(own()));
+        await cluster.isSettled();
     });
-
-    function declare(
-        masters: string[],
-        extraArgs: { name: string; value: string }[] = [],
-        changes: Partial<ClusterConfig> = {},
-    ): void {
-        const { kubeadm, ...config } = cluster.config(masters, []);
-        const endpoint = `${cluster.lab.host("lb").address}:6443`;
-        const clusterConfiguration: NonNullable<ClusterConfig["kubeadm"]>["clusterConfiguration"] = {
-            ...kubeadm?.clusterConfiguration,
-            apiServer: { ...kubeadm?.clusterConfiguration?.apiServer, extraArgs },
-        };
-        cluster.stack.configure({
-            cluster: {
-                ...config,
-                loadBalancer: undefined,
-                endpoint,
-                kubeadm: { ...kubeadm, clusterConfiguration },
-                ...changes,
-            },
-        });
-    }
-
-    function backends(masters: string[]): string[] {
-        return masters.map((name) => `${cluster.lab.host(name).address}:6443`);
-    }
-
-    async function runHaproxy(): Promise<void> {
-        const example = readFileSync(join(projectFolder, "examples", "load-balancer", "haproxy.cfg"), "utf8");
-        const stdin = example.replaceAll("192.0.2.", cluster.lab.host("lb").address.replace(/\d+$/, ""));
-        await cluster.lab.ssh("lb", "cat >/etc/haproxy/haproxy.cfg && systemctl restart haproxy", { stdin });
-    }
 });

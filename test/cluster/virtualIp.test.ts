@@ -2,30 +2,22 @@ import { strict as assert } from "node:assert";
 import { setTimeout as sleep } from "node:timers/promises";
 import { ConnectionProbe } from "../support/clients/connectionProbe";
 import { Writer } from "../support/clients/writer";
-import { LabCluster } from "../support/lab/labCluster";
+import { holders, virtualAddress, withVirtualIp } from "../support/lab/loadBalancers";
+import { cluster, describePart } from "../support/lab/parts";
 
-describe("load balancers with a virtual IP address @long", function () {
-    this.timeout(900_000);
-    this.bail(true);
-
+describePart("load balancers with a virtual IP address", { hosts: ["m1", "w1"] }, () => {
     const balancers = ["lb", "lb2"];
     const spare = "w3";
     const nodes = ["m1", "w1"];
-    let cluster: LabCluster;
     let address: string;
 
     before(async () => {
-        cluster = new LabCluster("vip");
-        await cluster.lab.up([...balancers, spare, ...nodes]);
-        address = cluster.lab.host("lb").address.replace(/\d+$/, "100");
-        cluster.stack.configure({ cluster: cluster.config(["m1"], ["w1"]) });
-        cluster.stack.upOrThrow();
+        await cluster.lab.up([...balancers, spare]);
+        address = virtualAddress();
     });
-    after(() => cluster?.remove());
 
     it("follow a single one without failed requests, and their address becomes the endpoint", async () => {
-        declare(balancers);
-        await cluster.underWrites(() => cluster.stack.upOrThrow());
+        await cluster.underWrites(() => cluster.up(withVirtualIp(balancers)));
         assert.equal((await holders()).length, 1);
         assert.equal(cluster.stack.output("endpoint"), `${address}:6443`);
         assert.deepEqual(cluster.readyNodes(), nodes);
@@ -34,11 +26,7 @@ describe("load balancers with a virtual IP address @long", function () {
         assert.deepEqual(cluster.stack.plan(), []);
     });
 
-    it("moves the address when its host loses power, and leaves it there", async () => {
-        await measureMoves(1, (holder) => cluster.lab.crash(holder));
-    });
-
-    it("moves the address in 20 power cuts", async () => {
+    it("moves the address in 20 power cuts, and leaves it there", async () => {
         await measureMoves(20, (holder) => cluster.lab.crash(holder));
     });
 
@@ -104,7 +92,7 @@ describe("load balancers with a virtual IP address @long", function () {
         const writer = await Writer.start(cluster.kubeconfigFile());
         const probe = new ConnectionProbe(address);
         const staying = balancers.filter((name) => name !== holder);
-        declare(staying);
+        cluster.change(withVirtualIp(staying));
         const { status, output } = await cluster.stack.upWatched(); // the probe runs in this process
         assert.equal(status, 0, output);
         const gap = probe.stop();
@@ -122,21 +110,18 @@ describe("load balancers with a virtual IP address @long", function () {
 
     it("adds a load balancer, which does not take the address", async () => {
         const before = await holders();
-        declare(balancers);
-        await cluster.underWrites(() => cluster.stack.upOrThrow());
+        await cluster.underWrites(() => cluster.up(withVirtualIp(balancers)));
         assert.deepEqual(await holders(), before);
     });
 
     it("replaces the host of the address in one run", async () => {
         const [holder] = await holders();
         const [staying] = balancers.filter((name) => name !== holder);
-        declare([staying, spare]);
-        cluster.stack.upOrThrow();
+        cluster.up(withVirtualIp([staying, spare]));
         assert.deepEqual(await holders(), [staying]);
         const { stdout } = await cluster.lab.ssh(spare, "systemctl is-active kubeadm-ha-virtual-ip");
         assert.equal(stdout.trim(), "active");
-        declare(balancers);
-        cluster.stack.upOrThrow();
+        cluster.up(withVirtualIp(balancers));
         assert.deepEqual(await holders(), [staying]);
         assert.deepEqual(cluster.stack.plan(), []);
     });
@@ -144,13 +129,10 @@ describe("load balancers with a virtual IP address @long", function () {
     it("refuses a load balancer that receives no VRRP packets from the others", async () => {
         const [holder] = await holders();
         const [other] = balancers.filter((name) => name !== holder);
-        declare([holder]);
-        cluster.stack.upOrThrow();
+        cluster.up(withVirtualIp([holder]));
         await cluster.lab.ssh(other, "iptables --insert INPUT --protocol vrrp --jump DROP");
-        declare(balancers);
-        const { status, output } = cluster.stack.up();
-        assert.notEqual(status, 0);
-        assert.match(output, /receives no VRRP packets .*allow IP protocol 112 between the load balancers/s);
+        cluster.change(withVirtualIp(balancers));
+        cluster.upFails({}, /receives no VRRP packets .*allow IP protocol 112 between the load balancers/s);
         assert.deepEqual(await holders(), [holder]);
         await cluster.lab.ssh(other, "iptables --delete INPUT --protocol vrrp --jump DROP");
         cluster.stack.upOrThrow();
@@ -160,11 +142,9 @@ describe("load balancers with a virtual IP address @long", function () {
     it("removes a lost load balancer without a connection to it", async () => {
         const [holder] = await holders();
         await cluster.lab.crash(holder);
-        declare(balancers, [holder]);
-        cluster.stack.upOrThrow();
+        cluster.up(withVirtualIp(balancers, holder));
         const staying = balancers.filter((name) => name !== holder);
-        declare(staying);
-        cluster.stack.upOrThrow();
+        cluster.up(withVirtualIp(staying));
         assert.deepEqual(cluster.stack.plan(), []);
         assert.deepEqual(cluster.readyNodes(), nodes);
         await cluster.lab.start(holder); // with its old disk
@@ -174,31 +154,9 @@ describe("load balancers with a virtual IP address @long", function () {
     });
 
     it("gives the address up when the whole cluster is destroyed", async () => {
-        cluster.stack.destroyOrThrow();
+        cluster.destroy();
         assert.deepEqual(await holders(), []);
     });
-
-    function declare(names: string[], lost: string[] = []): void {
-        const loadBalancers = names.map((name) => ({
-            name,
-            host: cluster.lab.host(name).address,
-            lost: lost.includes(name),
-        }));
-        const changes = { loadBalancer: undefined, loadBalancers, virtualIp: { address } };
-        cluster.stack.configure({ cluster: cluster.config(["m1"], ["w1"], changes) });
-    }
-
-    /** Hosts that have the virtual IP address. */
-    async function holders(): Promise<string[]> {
-        const on = cluster.hostsOn();
-        const found = [...balancers, spare]
-            .filter((name) => on.includes(name))
-            .map(async (name) => {
-                const { stdout } = await cluster.lab.ssh(name, `ip -o -4 address show to ${address}`);
-                return stdout ? [name] : [];
-            });
-        return (await Promise.all(found)).flat();
-    }
 
     /** Waits until another load balancer has the address, and only that one. */
     async function movesFrom(holder: string): Promise<void> {
