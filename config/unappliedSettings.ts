@@ -41,6 +41,7 @@ export function unappliedNodeSettings(node: NodeConfig, { adopted }: ClusterPlan
         ...settingsAt(node, ["kubeadm.nodeRegistration", "kubeadm.joinConfiguration"], atJoin),
         { path: "nodeIp", value: announced, words: atJoin },
         patchSetting(node.kubeadm.patches, adopted),
+        ...settingsAt(node, ["providerId"], atJoin),
     ];
 }
 

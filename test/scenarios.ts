@@ -77,6 +77,8 @@ export const scenarios: Record<string, string> = {
         "Failovers of a virtual IP address, HAProxy, changes of the endpoint, patches and reboots, a lost state, an upgrade with load balancers on the masters, and changes by hand",
     features:
         "Add-ons and `cloudProvider`, no leaked secret, a revoked worker, what `verify` finds, kubelets' serving certificates, `oidc` with a real issuer, a full etcd, moves of etcd's leadership, and `profile: cis`",
+    machines:
+        "[Machines in the same program](machines.md): host keys on first use, `ssh -D`, new disks with and without `instance`, and new machines for two masters and two workers under an application",
     hosts: "Hosts with different networks, shells and SSH settings, a proxy, and Debian 13",
     virtualMachine:
         "A worker with its own kernel, cgroup v2, AppArmor and swap: join, reboot, power cut, leave. A lab host inside it",

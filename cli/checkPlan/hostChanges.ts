@@ -32,6 +32,7 @@ export function hostChanges(part: Part, elsewhere: ChangesElsewhere): string[] {
         ) && "gets new settings for the virtual IP address",
         // A plan does not tell whether the host has had this generation already.
         ofKinds(part, ["patch"]).some(runsAnotherCommand) && "may be patched and rebooted (maintenance)",
+        ofKinds(part, ["check-machine"]).some(runsAnotherCommand) && "is checked for the loss of its disk",
         has(part, "update", "hold") && "has a new address or login",
     ].filter((change) => change !== false);
     return changes.length > 0 ? changes : [smallChange(part, elsewhere)];
@@ -44,7 +45,7 @@ function fateOfNode(part: Part, { adoption, init }: ChangesElsewhere): string | 
         "is lost": "is marked lost: another host removes it from the cluster, and nothing runs on it",
         "was removed": removedEarlier,
         "is replaced": "has a replaced step, which its host repeats or refuses",
-        stays: undefined,
+        stays: has(part, "create", "rejoin") ? "is set up again on a new disk, without a drain" : undefined,
     };
     return phrases[nodeFate(part)];
 }
@@ -55,6 +56,9 @@ function fateOfLoadBalancer(part: Part): string | undefined {
     }
     if (has(part, "delete", "back-ends")) {
         return "is marked lost: nothing runs on it";
+    }
+    if (ofKinds(part, ["back-ends"]).some(({ changed }) => changed.includes("rebuilds"))) {
+        return "is set up again, because its machine changes";
     }
     return has(part, "create", "back-ends") ? "is set up" : undefined;
 }

@@ -1,5 +1,6 @@
 import { basename } from "node:path";
 import { z } from "zod";
+import { seeMachines } from "../../components/cluster/machineGuard";
 import { isSummary } from "../../components/cluster/summary";
 import { maintainedVersion } from "../../components/hostFiles/maintainCommand";
 import { clusterType } from "../../components/pulumi/clusterTypes";
@@ -53,6 +54,8 @@ export interface Plan {
     counts: Record<string, number>;
     /** What the preview says that the run does, for each cluster (components/cluster/summary.ts). */
     summaries: { cluster: string; text: string }[];
+    /** What the preview says about machines that change (components/cluster/machineGuard.ts). */
+    warnings: { cluster: string; text: string }[];
     /** Whether a file for the login was missing, as is usual in CI. Then the plan updates steps that may stay the same. */
     lacksLogin: boolean;
 }
@@ -122,15 +125,17 @@ export function readPlan(text: string): Plan {
                 versions: { old: versionIn(oldState), new: versionIn(newState) },
             };
         });
-    const summaries = diagnostics.flatMap(({ urn = "", message }) =>
-        parseUrn(urn).type === clusterType && isSummary(message)
-            ? [{ cluster: partsOfUrn(urn).name, text: printable(message.trim()) }]
+    const messages = diagnostics.flatMap(({ urn = "", message }) =>
+        parseUrn(urn).type === clusterType
+            ? [{ cluster: partsOfUrn(urn).name, text: printable(message.trim().replace(/^warning: /, "")) }]
             : [],
     );
+    const summaries = messages.filter(({ text }) => isSummary(text));
+    const warnings = messages.filter(({ text }) => text.endsWith(seeMachines));
     const lacksLogin = diagnostics.some(({ message }) =>
         /(does not exist \(|cannot be read).*; the preview continues without it/.test(message),
     );
-    return { stack: partsOfUrn(steps[0].urn).stack, resources, counts: changeSummary, summaries, lacksLogin };
+    return { stack: partsOfUrn(steps[0].urn).stack, resources, counts: changeSummary, summaries, warnings, lacksLogin };
 }
 
 function isAttempt(urn: string): boolean {

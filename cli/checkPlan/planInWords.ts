@@ -21,7 +21,7 @@ const roles: Record<string, string> = {
  * It contains no values of the resources, except for Kubernetes versions.
  */
 export function planInWords(plan: Plan, parts: Part[], namesResources = false): string {
-    const { stack, counts, summaries, lacksLogin } = plan;
+    const { stack, counts, summaries, warnings, lacksLogin } = plan;
     const hidesUpdates = lacksLogin && counts.update > 0;
     const shown = hidesUpdates ? parts.flatMap((part) => withoutLoginUpdates(part, parts, plan)) : parts;
     const list = shown
@@ -31,6 +31,7 @@ export function planInWords(plan: Plan, parts: Part[], namesResources = false): 
     const paragraphs = [
         `### Plan of ${stack}`,
         ...summaries.map(({ cluster, text }) => (summaries.length > 1 ? `**${cluster}**: ${text}` : text)).sort(),
+        ...warnings.map(({ cluster, text }) => `**Warning${summaries.length > 1 ? ` for ${cluster}` : ""}:** ${text}`),
         list || (hidesUpdates ? "Nothing changes, as far as this preview can see." : "Nothing changes."),
         hasOutage && "A cluster with one master has no API while that restarts.",
         `Resources: ${[...counted(counts), `${counts.same ?? 0} unchanged`].join(", ")}`,

@@ -135,7 +135,12 @@ function accessWith(plan: ClusterPlan, knownHosts: string, secrets: SshSecrets):
     try {
         const file = join(folder, "known_hosts");
         writeFileSync(file, knownHosts);
-        return new SshAccess({ ...plan, ssh: { ...plan.ssh, knownHosts: file } }, secrets, {}, plan.runner ?? "plugin");
+        return new SshAccess(
+            { ...plan, ssh: { ...plan.ssh, knownHosts: file, hostKeys: undefined } },
+            secrets,
+            {},
+            plan.runner ?? "plugin",
+        );
     } finally {
         rmSync(folder, { recursive: true });
     }

@@ -1,7 +1,7 @@
 import { clusterType, loadBalancerType, pkiType } from "../../components/pulumi/clusterTypes";
 import { nameInUrn } from "../../components/pulumi/nameInUrn";
 import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
-import { stepTypes } from "../../components/pulumi/pluginTypes";
+import { stashType, stepTypes } from "../../components/pulumi/pluginTypes";
 import { kindOf, kinds } from "../../components/pulumi/resourceNames";
 import { parseUrn } from "../../components/pulumi/urn";
 
@@ -44,7 +44,10 @@ export function withoutCluster(exported: string, cluster: string): string {
         ({ urn, type }) =>
             nameInUrn(urn).startsWith(`${cluster}-`) &&
             !parseUrn(urn).types.includes(pkiType) &&
-            (stepTypes.includes(type) || type.startsWith("kubernetes:") || records.includes(nameInUrn(urn))),
+            (stepTypes.includes(type) ||
+                type.startsWith("kubernetes:") ||
+                (type === stashType && urn.endsWith("-machine")) ||
+                records.includes(nameInUrn(urn))),
     );
 }
 
@@ -65,7 +68,7 @@ export function withoutControlPlane(exported: string, cluster: string, masters: 
     );
 }
 
-/** Checks for the steps of these nodes, and their labels. Without the join, deleting those would create the Node again. */
+/** Checks for the steps of these nodes, their machines, and their labels. Without the join, deleting those would create the Node again. */
 function isOfNodes(
     { urn, type, parent = "" }: Resource,
     parentType: string,
@@ -75,7 +78,7 @@ function isOfNodes(
     return names.some((name) => {
         const node = `${cluster}-${name}`;
         if (!stepTypes.includes(type)) {
-            return nameInUrn(urn) === `${cluster}-addons-${name}-labels`;
+            return [`${cluster}-addons-${name}-labels`, `${node}-machine`].includes(nameInUrn(urn));
         }
         return [masterType, workerType, etcdMemberType, loadBalancerType].includes(parentType)
             ? nameInUrn(parent) === (parentType === loadBalancerType ? `${node}-lb` : node)

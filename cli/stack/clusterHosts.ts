@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { shownHostKey } from "../../components/ssh/firstContact";
 import type { Login } from "../../components/ssh/runOnHosts";
 import { SshAccess } from "../../components/ssh/sshAccess";
 import { type ClusterPlan, planCluster } from "../../config/clusterPlan";
@@ -26,12 +27,18 @@ export function configOfStack(settings: Record<string, string>) {
 
 /**
  * @param settings the configuration with secrets in plain text, by full names
+ * @param clusters returns those in the state, which have the host keys that were trusted on first use
  * @throws ConfigError if the configuration is invalid
  */
-export function hostsOfStack(settings: Record<string, string>): ClusterHosts {
+export function hostsOfStack(settings: Record<string, string>, clusters = (): ClusterInState[] => []): ClusterHosts {
     const { config, masterCount, secrets } = configOfStack(settings);
     const plan = planCluster(config, masterCount);
     const access = new SshAccess(plan, secrets);
+    if (plan.ssh.hostKeys === "firstUse") {
+        const known = clusters()[0]?.hostKeys;
+        // Without a key, the login fails, and says why.
+        access.firstUse.readFrom(async (owner, to) => known?.[owner] ?? shownHostKey(to, 0).catch(() => ""));
+    }
     return { plan, loginOf: (name) => ({ connection: access.connection(name), elevation: access.elevation(name) }) };
 }
 

@@ -2,6 +2,7 @@ import type { types } from "@pulumi/command";
 import type { AppliedConfig } from "../../components/cluster/clusterRecord";
 import { snapshotKeyName } from "../../components/etcd/snapshotStore";
 import { ageKey } from "../../components/hostFiles/ageKey";
+import type { MachineRecord } from "../../components/machines/machineRecord";
 import {
     adoptionType,
     clusterType,
@@ -42,6 +43,8 @@ export interface ClusterInState {
     snapshotKey?: string;
     /** The configuration of the last `pulumi up` in which all masters have joined. */
     applied?: AppliedConfig;
+    /** Those that were trusted on first use. */
+    hostKeys?: MachineRecord["hostKeys"];
     adopted?: true;
     /** Set if etcd does not run on the masters, also if the user has set it up. */
     hasExternalEtcd?: true;
@@ -99,7 +102,13 @@ export function clustersInState(exported: string): ClusterInState[] {
                 .flatMap((master) => host(master, "host") ?? [])
                 .sort((one, other) => one.name.localeCompare(other.name, "en", { numeric: true }));
             const key = parts.find(({ urn }) => nameInUrn(urn) === snapshotKeyName(cluster))?.outputs?.base64;
+            const hostKeys = [...parts, ...(members ?? [])]
+                .flatMap((part) => childrenOf(part.urn))
+                .flatMap((one) =>
+                    Object.entries((revealed(one.outputs?.input) as MachineRecord | undefined)?.hostKeys ?? {}),
+                );
             return {
+                ...(hostKeys.length > 0 && { hostKeys: Object.fromEntries(hostKeys) }),
                 ...(key !== undefined && {
                     snapshotKey: ageKey(Buffer.from(revealed(key) as string, "base64")).identity,
                 }),

@@ -16,7 +16,7 @@ export async function addConfiguredLogins(clusters: ClusterInState[], settings: 
     if (!(clusterKey in settings)) {
         return; // the user's own program has the settings
     }
-    const { plan, loginOf } = hostsOfStack(settings);
+    const { plan, loginOf } = hostsOfStack(settings, () => clusters);
     const endpoints = sshEndpoints(plan);
     for (const host of clusters.flatMap(hostsOf)) {
         const { name } = host;

@@ -96,7 +96,7 @@ export class Stack {
     hosts(): ClusterHosts {
         const settings = this.settings();
         return clusterKey in settings && this.cluster === undefined
-            ? hostsOfStack(settings)
+            ? hostsOfStack(settings, () => this.allClusters())
             : hostsInState(onlyCluster(this.clustersInState()));
     }
 
@@ -127,8 +127,12 @@ export class Stack {
         this.pulumi(["stack", "import"], edited(this.state()));
     }
 
+    private allClusters(): ClusterInState[] {
+        return clustersInState(this.pulumi(["stack", "export", "--show-secrets"]));
+    }
+
     private clustersInState(): ClusterInState[] {
-        const all = clustersInState(this.pulumi(["stack", "export", "--show-secrets"]));
+        const all = this.allClusters();
         const chosen = all.filter(({ name }) => name === (this.cluster ?? name));
         if (chosen.length === 0) {
             throw new Error(

@@ -3,6 +3,7 @@ import { NodePatch } from "@pulumi/kubernetes/core/v1/nodePatch";
 import { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
+import type { Machine } from "../machines/machine";
 import { withSecretsMarked } from "../pulumi/keepSecret";
 import { installChart } from "./chart";
 import { cilium } from "./cilium";
@@ -28,6 +29,8 @@ export interface AddonsArgs {
     /** The masters have the configured version, settings and endpoint. */
     reconciled?: pulumi.Resource[];
     nodes: LabelledNode[];
+    /** By the name of the node. Default: none. */
+    machines?: Map<string, Machine>;
 }
 
 interface LabelledNode {
@@ -129,9 +132,15 @@ export class Addons extends pulumi.ComponentResource {
         if (Object.keys(labels).length === 0) {
             return;
         }
+        // A new Node lacks the labels, so the patch must change.
+        const rebuilds = this.args.machines?.get(name)?.rebuilds ?? pulumi.output(0);
+        const annotations = rebuilds.apply((count) => ({
+            "pulumi.com/patchForce": "true",
+            ...(count > 0 && { "kubeadm-ha/rebuilds": `${count}` }),
+        }));
         new NodePatch(
             `${this.name}-${name}-labels`,
-            { metadata: { name, labels: withSecretsMarked(labels), annotations: { "pulumi.com/patchForce": "true" } } },
+            { metadata: { name, labels: withSecretsMarked(labels), annotations } },
             {
                 parent: this,
                 provider: this.provider,

@@ -11,6 +11,7 @@ import { keyedByName } from "../nodes/byName";
 import type { ClusterContext } from "../nodes/clusterContext";
 import { upgradeContainerd } from "../nodes/containerdUpgrade";
 import { JoiningMaster } from "../nodes/joiningMaster";
+import { forgettingFormer } from "../nodes/lostHost";
 import type { Rollout } from "../nodes/rollout";
 import { Worker } from "../nodes/worker";
 import type { Ends } from "../pki/certificateWarnings";
@@ -23,7 +24,7 @@ import { allowLateHandlers } from "../pulumi/lateRejections";
 import { isMocked, withMockOutputs } from "../pulumi/mocks";
 import { correctSdkFrames } from "../pulumi/sdkFrames";
 import { type KubeadmClusterArgs, readInputs } from "./clusterInputs";
-import { recordedOutputs, runningVersion, watchCertificates } from "./clusterOutputs";
+import { acceptedRecord, recordedOutputs, runningVersion, watchCertificates } from "./clusterOutputs";
 import { type DeletionGuardArgs, guardDeletion } from "./deletionGuard";
 import { FirstMaster } from "./firstMaster";
 import { knownAddresses, type LateClusterArgs } from "./lateAddresses";
@@ -85,7 +86,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         opts?: pulumi.ComponentResourceOptions,
     ): Promise<KubeadmCluster> {
         const { known, unknown } = await knownAddresses(args);
-        const cluster = new KubeadmCluster(name, { recovered: await lastRecovered(name), ...known }, opts);
+        const cluster = new KubeadmCluster(name, { recovered: await lastRecovered(name), ...known, unknown }, opts);
         if (unknown.length > 0) {
             const words = "are not known yet. This preview shows stand-ins, and cannot check them";
             pulumi.log.info(`${unknown.join(", ")} ${words}`, cluster);
@@ -127,7 +128,10 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         storeSnapshots({ ...context, members, secretAccessKey: inputs.s3SecretAccessKey }, child);
 
         // The workers.
-        const workers = plan.workers.map((host) => new Worker({ ...context, host }, child));
+        const byMaster = { ...context, on: controlPlane.on, after: [controlPlane.granted] };
+        const workers = plan.workers.map(
+            (host) => new Worker({ ...context, host, forgetFormer: forgettingFormer(host.name, byMaster) }, child),
+        );
         const joined = joinWorkers(workers, controlPlane, plan).and(controlPlane.joined);
         if (plan.adopted && plan.upgradesContainerd) {
             const adopted = masters.filter(({ config }) => config.adopt);
@@ -142,6 +146,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         const counted = { prepared: joined.map(({ prepared }) => prepared), joined: joined.all };
         reportProgress(this, name, counted, inputs.runnerName === "plugin" ? undefined : async () => []);
         warnOfNewHosts(components, plan, checked);
+        const accepted = acceptedRecord({ ...context, joins: joined.all }, controlPlane, checked, this);
         this.finish({ ...inputs, ...context, checked, components, on: controlPlane.on.host }, resources);
 
         this.firstMaster = firstMaster;
@@ -155,14 +160,10 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         this.kubeconfig = kubeconfig;
         this.oidcKubeconfig = context.pki.oidcKubeconfig();
         this.certificatesEnd = watchCertificates(context, controlPlane, etcd, this);
-        this.kubernetesVersion = runningVersion(controlPlane, plan);
+        this.kubernetesVersion = runningVersion(controlPlane, plan, accepted);
         this.upgradeOrder = upgradeOrder(plan);
         this.kept = keptSettings(plan);
-        this.registerOutputs({
-            endpoint: plan.endpoint,
-            kubeconfig,
-            ...recordedOutputs(inputs, controlPlane, checked),
-        });
+        this.registerOutputs({ endpoint: plan.endpoint, kubeconfig, ...recordedOutputs(inputs, accepted) });
     }
 
     /**

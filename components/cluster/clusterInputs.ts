@@ -27,15 +27,19 @@ export interface KubeadmClusterArgs extends ClusterConfig, SshSecrets {
     machines?: Record<string, pulumi.Resource[]>;
     /** What `recover --state` has written to the state. `KubeadmCluster.create` reads it itself. */
     recovered?: RecoveredValues;
+    /** Paths of the settings that this preview does not know. Only `KubeadmCluster.create` sets it. */
+    unknown?: string[];
 }
 
 /** A cluster's arguments after their checks, with the files that they name. */
-export interface ClusterInputs extends Pick<KubeadmClusterArgs, "etcdClientKey" | "s3SecretAccessKey"> {
+export interface ClusterInputs extends Pick<KubeadmClusterArgs, "unknown" | "etcdClientKey" | "s3SecretAccessKey"> {
     name: string;
     plan: ClusterPlan;
     applied: AppliedConfig;
     runnerName: RunnerName;
     access: SshAccess;
+    /** Resources that each host comes from, by its name. */
+    sources: Map<string, pulumi.Resource[]>;
     recovery?: Recovery;
     /** That of the pod network, if it has one. */
     manifest?: NetworkManifest;
@@ -46,7 +50,7 @@ export interface ClusterInputs extends Pick<KubeadmClusterArgs, "etcdClientKey" 
 
 /** Registers nothing. @throws ConfigError */
 export function readInputs(name: string, args: KubeadmClusterArgs): ClusterInputs {
-    const { masterCount, machines, recovered, etcdClientKey, s3SecretAccessKey, ...rest } = args;
+    const { masterCount, machines, unknown, recovered, etcdClientKey, s3SecretAccessKey, ...rest } = args;
     const { sshPrivateKey, sshPrivateKeyPassword, sudoPassword, sudoPasswords, ...config } = rest;
     const recovery = recovered && new Recovery(name, recovered);
     const planned = loggingRequests(authenticating(refusingRevokedNodes(planCluster(config, masterCount, name))));
@@ -65,6 +69,8 @@ export function readInputs(name: string, args: KubeadmClusterArgs): ClusterInput
         applied,
         runnerName,
         access,
+        sources: new Map(Object.entries(machines ?? {})),
+        unknown,
         recovery,
         etcdClientKey,
         s3SecretAccessKey,

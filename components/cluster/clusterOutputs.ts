@@ -6,8 +6,11 @@ import { maintainedVersion } from "../hostFiles/maintainCommand";
 import type { ClusterContext } from "../nodes/clusterContext";
 import { certificatesEnd } from "../nodes/joiningMaster";
 import { certificateWarnings, type Ends, lastingCertificateWarnings } from "../pki/certificateWarnings";
+import { throwWithFixedMessage } from "../pulumi/fixedMessage";
 import { secretIfAny } from "../pulumi/keepSecret";
+import { beforeLeaving, type LeavingArgs } from "./beforeLeaving";
 import type { ClusterInputs } from "./clusterInputs";
+import type { ClusterRecord } from "./clusterRecord";
 import type { ControlPlane } from "./nodeOrder";
 import type { CheckedState } from "./stateCheck";
 
@@ -33,19 +36,37 @@ export function watchCertificates(
         .apply(([ofMasters, ofMembers]) => ({ ...ofMasters, ...ofMembers }));
 }
 
-/** The newest version of Kubernetes on the masters. */
-export function runningVersion({ reconciled }: ControlPlane, plan: ClusterPlan): pulumi.Output<string> {
+/** The newest version of Kubernetes on the masters. A program in another language fails only through such an output. */
+export function runningVersion(
+    { reconciled }: ControlPlane,
+    plan: ClusterPlan,
+    accepted: pulumi.Output<unknown>,
+): pulumi.Output<string> {
     return pulumi
-        .all(reconciled.all.map(({ update }) => update))
-        .apply((commands) => newest(commands.flatMap((one) => maintainedVersion(one) ?? [])) ?? plan.kubernetesVersion);
+        .all([pulumi.all(reconciled.all.map(({ update }) => update)), accepted])
+        .apply(
+            ([commands]) => newest(commands.flatMap((one) => maintainedVersion(one) ?? [])) ?? plan.kubernetesVersion,
+        );
 }
 
-/** What later runs and the commands read. Settings that the masters have refused must not become the ones that those insist on. */
-export function recordedOutputs(
-    { applied }: ClusterInputs,
+/**
+ * Returns the record once the masters have joined, and nodes may leave. Settings that the masters have refused must not become
+ * the ones that later runs insist on, and the run after a failure must still see which nodes are new.
+ */
+export function acceptedRecord(
+    args: LeavingArgs,
     { joined }: ControlPlane,
     checked: Promise<CheckedState>,
-): pulumi.Inputs {
-    const accepted = pulumi.all(joined.all.map(({ urn }) => urn)).apply(async () => (await checked).record);
+    cluster: pulumi.Resource,
+): pulumi.Output<ClusterRecord> {
+    return pulumi.all(joined.all.map(({ urn }) => urn)).apply(async () => {
+        const { previous, record } = await checked;
+        await beforeLeaving(args, previous, cluster).catch(throwWithFixedMessage);
+        return record;
+    });
+}
+
+/** What later runs and the commands read. */
+export function recordedOutputs({ applied }: ClusterInputs, accepted: pulumi.Output<ClusterRecord>): pulumi.Inputs {
     return { record: secretIfAny(accepted), applied: pulumi.secret(accepted.apply(() => applied)) };
 }

@@ -4,10 +4,11 @@ import type { ClusterConfig } from "../../config/schema/cluster";
 import { hasBothFamilies } from "../../config/schema/families";
 import { secretSettings } from "../../config/schema/stack";
 import { ConfigError } from "../../config/validation/configError";
+import { notKnown } from "../machines/machineRecord";
 import type { KubeadmClusterArgs } from "./cluster";
 
 /** Settings that may be Outputs of resources in the same program, such as machines. */
-type Address = "host" | "nodeIp" | "hostKey" | "endpoint" | "address";
+type Address = "host" | "nodeIp" | "hostKey" | "endpoint" | "address" | "instance" | "providerId";
 
 /** The same type, but addresses and host keys may be Outputs. */
 type LateAddresses<T> = T extends (infer Entry)[]
@@ -113,21 +114,34 @@ class Reader {
 /** The plan does not depend on an add-on's values, so each of them may be an Output or a secret. */
 const isInValues = (path: string) => /^(addons\[\d+\]\.values|network\.cni(Values|Env))\./.test(path);
 
-const isAddress = (path: string) => /\.(host|nodeIp|hostKey|address)$|(^|\.)endpoint$/.test(path);
+const isAddress = (path: string) => /\.(host|nodeIp|hostKey|address|instance|providerId)$|(^|\.)endpoint$/.test(path);
 
 /** @param number different for each stand-in, because two hosts cannot have the same address */
 function standIn(path: string, number: number): string {
     if (!isAddress(path)) {
         return refuse(path, "is not known yet");
     }
+    if (/instance$|providerId$/.test(path)) {
+        return notKnown;
+    }
     if (path.endsWith("hostKey")) {
         return `ssh-ed25519 ${emptyKey}`;
     }
     if (path.endsWith("endpoint")) {
-        return path === "endpoint" ? "not-known-yet.invalid:6443" : "https://not-known-yet.invalid";
+        return ["endpoint", "clientAccess.endpoint"].includes(path)
+            ? "not-known-yet.invalid:6443"
+            : "https://not-known-yet.invalid";
     }
     // Reserved for benchmarks (RFC 2544), so no host has it.
     return `198.18.${number >> 8}.${number & 255}`;
+}
+
+/** Replaces the stand-ins in a message. @param unknown the paths that have one */
+export function withoutStandIns(message: string, unknown: string[] = []): string {
+    const standIns = new Set(unknown.map((path, index) => standIn(path, index + 1)));
+    return message.replace(/([\w.-]+):\d+/g, (whole, host) =>
+        standIns.has(whole) || standIns.has(host) ? "[unknown]" : whole,
+    );
 }
 
 /** In a dual-stack cluster, `nodeIp` of a node is a pair. 2001:2::/48 is reserved for benchmarks, too (RFC 5180). */

@@ -1,12 +1,15 @@
+import type { ClusterPlan } from "../../config/clusterPlan";
 import type { NetworkPart } from "../addons/networkChange";
 import type { Role } from "../hostFiles/hostSettings";
 import { maintainedVersion } from "../hostFiles/maintainCommand";
+import type { MachineRecord } from "../machines/machineRecord";
 import { clusterType, loadBalancerType } from "../pulumi/clusterTypes";
 import type { ResourceOutputs } from "../pulumi/lastOutputs";
 import { etcdMemberType, masterType } from "../pulumi/nodeTypes";
-import { stepTypes } from "../pulumi/pluginTypes";
+import { stashType, stepTypes } from "../pulumi/pluginTypes";
 import type { Kind } from "../pulumi/resourceNames";
 import { parseUrn, type Urn } from "../pulumi/urn";
+import type { AppliedConfig } from "./clusterRecord";
 
 /** A cluster as the last run has left it in the state. Names of resources lack that of the cluster: "m1-join". */
 export interface PreviousCluster {
@@ -19,6 +22,10 @@ export interface PreviousCluster {
     /** Whether the cluster has ever run, also if `recover` has dropped its steps since. */
     hasRun: boolean;
     endpoint?: string;
+    /** The configuration of the last run in which all masters have joined. */
+    applied?: AppliedConfig;
+    /** By the name of the host. */
+    machines: Map<string, MachineRecord>;
     steps: StepInState[];
     /** The stdout of its commands, by their names. */
     reports: Map<string, string>;
@@ -61,6 +68,8 @@ export function previousCluster(state: ResourceOutputs, cluster: string, id?: st
         // A refused first run leaves the id and the keys. But only a run that passes the checks gives the component outputs.
         hasRun: isInitialized || Object.keys(outputs).length > 0,
         endpoint: outputs.endpoint as string | undefined,
+        applied: outputs.applied as AppliedConfig | undefined,
+        machines: machinesOf(resources),
         steps: steps.map(({ type, name }) => ({ type, name })),
         reports: new Map(commands.map(({ name, outputs }) => [name, String(outputs.stdout ?? "")])),
         network: networkOf(resources),
@@ -69,6 +78,15 @@ export function previousCluster(state: ResourceOutputs, cluster: string, id?: st
 
 export function joinedMasters({ hosts, joined }: PreviousCluster): PreviousHost[] {
     return [...hosts.values()].filter(({ name, role }) => role === "master" && joined.has(name));
+}
+
+/** The masters and workers that have joined, and are no longer in the configuration. */
+export function leavingNodes(
+    { masters, workers, lost }: ClusterPlan,
+    { hosts, joined }: PreviousCluster,
+): PreviousHost[] {
+    const listed = new Set([...masters, ...workers, ...lost].map(({ name }) => name));
+    return [...hosts.values()].filter(({ name, role }) => role !== "etcd" && joined.has(name) && !listed.has(name));
 }
 
 /** Finds the hosts by their first steps. A later one can be mistaken: "w2-check-join" is no join of "w2-check". */
@@ -89,6 +107,11 @@ function hostsOf(steps: Resource[]): Pick<PreviousCluster, "hosts" | "joined"> {
     }
     const joined = [...hosts.keys()].filter((name) => stepOf(name, "join") ?? stepOf(name, "join-etcd"));
     return { hosts, joined: new Set(joined) };
+}
+
+function machinesOf(resources: Resource[]): Map<string, MachineRecord> {
+    const records = resources.filter(({ type, name }) => type === stashType && name.endsWith("-machine"));
+    return new Map(records.map(({ name, outputs }) => [name.replace(/-machine$/, ""), outputs.input as MachineRecord]));
 }
 
 function networkOf(resources: Resource[]): NetworkPart[] {

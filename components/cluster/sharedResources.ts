@@ -8,6 +8,7 @@ import { commandRunner } from "../ssh/commandRunner";
 import { pluginRunner } from "../ssh/stepRunner";
 import { Adoption } from "./adoption";
 import type { ClusterInputs } from "./clusterInputs";
+import { createMachines } from "./clusterMachines";
 import type { FirstMaster } from "./firstMaster";
 import type { CheckedState } from "./stateCheck";
 
@@ -20,11 +21,12 @@ export interface SharedResources extends ClusterContext {
 
 /** Creates the PKI and the encryption keys, or reads those of an adopted or recovered cluster. */
 export function createSharedResources(
-    { name, plan, access, runnerName, recovery, etcdClientKey }: ClusterInputs,
+    inputs: ClusterInputs,
     { id }: FirstMaster,
     checked: Promise<CheckedState>,
     parent: pulumi.Resource,
 ): SharedResources {
+    const { name, plan, access, runnerName, recovery, etcdClientKey } = inputs;
     const child = { parent };
     // Every step needs the id, so none runs before the check.
     const clusterId = id.result.apply((result) => checked.then(() => result));
@@ -41,6 +43,7 @@ export function createSharedResources(
         pki,
         kubeconfig,
         gates: new UpgradeGates(name, plan, kubeconfig, child),
+        machines: createMachines(inputs, checked, parent),
         repairs: watchHosts(name, plan, access, child),
         encryption: encryptionKeys(name, plan, child, (generation) => recovery?.encryptionKey(generation, parent)),
     };

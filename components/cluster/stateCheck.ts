@@ -3,13 +3,18 @@ import { ConfigError } from "../../config/validation/configError";
 import { encodingMistakes } from "../../config/validation/files";
 import { checkNetworkChange } from "../addons/networkChange";
 import { checkPodRanges } from "../addons/podRanges";
+import type { MachineFacts } from "../machines/machineRecord";
 import { throwWithFixedMessage } from "../pulumi/fixedMessage";
 import { lastResourceOutputs, type ResourceOutputs } from "../pulumi/lastOutputs";
 import { resolved } from "../pulumi/resolved";
 import type { ClusterInputs } from "./clusterInputs";
+import { readMachines } from "./clusterMachines";
 import { type ClusterRecord, checkedRecord } from "./clusterRecord";
 import { refuseFailingJoins } from "./failingJoins";
 import type { FirstMaster } from "./firstMaster";
+import { withoutStandIns } from "./lateAddresses";
+import { machineRefusals, machineWarnings } from "./machineGuard";
+import { checkMasterReplacement } from "./masterReplacement";
 import { type PreviousCluster, previousCluster } from "./previousCluster";
 import { migrationWarnings, refuseRunnerMismatch } from "./runnerChoice";
 import { adviceForNewCluster, endpointMessages, summary } from "./summary";
@@ -25,6 +30,7 @@ export interface CheckedState {
     /** Of the whole stack. */
     state: ResourceOutputs;
     previous: PreviousCluster;
+    machines: MachineFacts[];
     /** For the next run. */
     record: ClusterRecord;
 }
@@ -48,12 +54,27 @@ async function readAndCompare(cluster: pulumi.Resource, args: StateCheckArgs): P
     });
     const record = await checkedRecord(cluster, resources, plan, state ?? {});
     if (!state) {
-        return { state: {}, previous: previousCluster({}, name), record };
+        if (plan.ssh.hostKeys === "firstUse") {
+            throw new pulumi.RunError(
+                "The state cannot be read, so the host keys that it has are not known. No host was changed. Try again, or configure the keys.",
+            );
+        }
+        const previous = previousCluster({}, name);
+        return { state: {}, previous, machines: await readMachines(args, previous, {}), record };
     }
     const inState = previousCluster(state, name, await resolved(firstMaster.id.result));
     const previous = recovery?.complete(inState) ?? inState;
     const upgrade = checkVersion(plan, previous);
-    for (const warning of compare(args, previous)) {
+    const machines = await readMachines(args, previous, state);
+    const refusals = pulumi.runtime.isDryRun() ? machineRefusals(plan, machines) : [];
+    if (refusals.length > 0) {
+        throw new pulumi.RunError(refusals.join("\n"));
+    }
+    for (const warning of [
+        ...compare(args, previous),
+        ...checkMasterReplacement(plan, applied.config, previous, machines),
+        ...machineWarnings(machines),
+    ]) {
         pulumi.log.warn(warning, cluster);
     }
     for (const message of [
@@ -62,9 +83,9 @@ async function readAndCompare(cluster: pulumi.Resource, args: StateCheckArgs): P
         ...endpointMessages(plan, previous),
         ...adviceForNewCluster(applied.config, previous),
     ]) {
-        pulumi.log.info(message, cluster);
+        pulumi.log.info(withoutStandIns(message, args.unknown), cluster);
     }
-    return { state, previous, record };
+    return { state, previous, machines, record };
 }
 
 /** Returns the warnings. */

@@ -45,7 +45,8 @@ export class EtcdMember extends pulumi.ComponentResource {
     ) {
         super(etcdMemberType, `${args.cluster}-${args.host.name}`, {}, opts);
         const { cluster, clusterId, plan, host, access, runner, pki, repairs } = args;
-        this.host = new Host(host.name, { cluster, clusterId, access, runner, repairs: repairs[host.name] });
+        const rebuilds = args.machines?.get(host.name)?.record(this);
+        this.host = new Host(host.name, { cluster, clusterId, access, runner, repairs: repairs[host.name], rebuilds });
         this.config = host;
         this.endpoint = memberEndpoint(host);
         this.prepared = this.host.firstStep(
@@ -110,6 +111,7 @@ export class EtcdMember extends pulumi.ComponentResource {
             dependsOn: after,
             joins: true,
         });
+        this.args.machines?.get(host.name)?.check(this.host, joined, this);
         if (host.reset) {
             this.host.checkJoin(joined, this.prepared, this);
         }

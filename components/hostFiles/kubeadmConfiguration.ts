@@ -176,6 +176,7 @@ function nodeRegistration(plan: ClusterPlan, host: NodeConfig): Tree {
     const ignored = plan.kubeadm.ignorePreflightErrors;
     const kubeletExtraArgs = [
         ...(addresses ? [{ name: "node-ip", value: addresses }] : []),
+        ...(host.providerId ? [{ name: "provider-id", value: host.providerId }] : []),
         ...(plan.cloudProvider ? [{ name: "cloud-provider", value: plan.cloudProvider }] : []),
     ];
     const own = {

@@ -1,3 +1,5 @@
+import type { ClusterPlan } from "../../config/clusterPlan";
+
 export interface KubeconfigParts {
     /** host:port of the API server. */
     endpoint: string;
@@ -46,6 +48,17 @@ export function kubeconfigWith(
         "current-context": `${users[0].name}@kubernetes`,
     };
     return `${JSON.stringify(kubeconfig, null, 2)}\n`;
+}
+
+/** The same kubeconfig for clients outside the cluster. Every API server's certificate has the name "kubernetes". */
+export function withClientAccess(kubeconfig: string, { endpoint, proxyUrl }: ClusterPlan["clientAccess"] = {}): string {
+    const parsed = JSON.parse(kubeconfig);
+    Object.assign(
+        parsed.clusters[0].cluster,
+        endpoint && { server: `https://${endpoint}`, "tls-server-name": "kubernetes" },
+        proxyUrl && { "proxy-url": proxyUrl },
+    );
+    return `${JSON.stringify(parsed, null, 2)}\n`;
 }
 
 export function base64(text: string): string {

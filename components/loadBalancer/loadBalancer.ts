@@ -48,7 +48,8 @@ export class LoadBalancer extends pulumi.ComponentResource {
         super(loadBalancerType, `${args.cluster}-${args.host.name}`, {}, opts);
         const { cluster, clusterId, plan, host, access, runner, pki, repairs } = args;
         this.config = host;
-        this.host = new Host(host.name, { cluster, clusterId, access, runner, repairs: repairs[host.name] });
+        const rebuilds = args.machines?.get(host.name)?.record(this);
+        this.host = new Host(host.name, { cluster, clusterId, access, runner, repairs: repairs[host.name], rebuilds });
         this.prepared = this.host.firstStep(
             "install-load-balancer",
             pki.clusterFile.apply((clusterFile) => [clusterFile, hostSettings(host.name, "load-balancer", plan)]),

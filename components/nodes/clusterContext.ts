@@ -1,5 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
+import type { Machine } from "../machines/machine";
 import type { Pki } from "../pki/pki";
 import type { SshAccess } from "../ssh/sshAccess";
 import type { StepRunner } from "../ssh/stepRunner";
@@ -21,6 +22,8 @@ export interface ClusterContext {
     pki: Pki;
     gates: UpgradeGates;
     repairs: Repairs;
+    /** By the name of the host. Default: none. */
+    machines?: Map<string, Machine>;
     /** The API servers' file with the keys for data in etcd, a secret. Default: no encryption. */
     encryption?: pulumi.Output<string>;
 }

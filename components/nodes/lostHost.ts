@@ -10,6 +10,7 @@ import type { HostStep } from "../ssh/hostStep";
 import { pluginRunner, type StepRunner } from "../ssh/stepRunner";
 import type { ClusterStepArgs } from "./clusterContext";
 import type { JoiningMaster } from "./joiningMaster";
+import type { ClusterNodeArgs } from "./node";
 import { NodeComponent } from "./nodeComponent";
 
 export interface LostHostArgs {
@@ -57,7 +58,7 @@ export class LostHost {
             LOST_ADDRESS: nodeAddress(host) ?? "",
             ...(host.revoked ? { REVOKED: "yes" } : {}),
         };
-        const whom = { path: "/run/kubeadm-ha/forget.conf", mode: "0600", content: shellSettings(settings) };
+        const whom = forgetFile(settings);
         const all = pulumi.output(files).apply((others) => [whom, ...others]);
         this.forget = (resource, dependsOn) =>
             survivor.stepOnce(named(resource), step, pulumi.secret(all), { parent, dependsOn });
@@ -96,4 +97,17 @@ export function removeLostNodes(
     return plan.lost
         .filter(({ role }) => role !== "etcd")
         .map((host) => new LostHost({ cluster, host, ...step, after: [...after, by.prepared] }, opts));
+}
+
+/** Lets a master remove the Node of a worker that has got a new disk. */
+export function forgettingFormer(worker: string, { pki, on, after }: ClusterStepArgs): ClusterNodeArgs["forgetFormer"] {
+    return (resource, parent) => {
+        const whom = forgetFile({ LOST_NODE: worker, REBUILT: "yes" });
+        const files = pulumi.secret(pki.administratorFiles.apply((others) => [whom, ...others]));
+        return on.host.stepOnce(resource, "forget", files, { parent, dependsOn: after });
+    };
+}
+
+function forgetFile(settings: Record<string, string>): DeliveredFile {
+    return { path: "/run/kubeadm-ha/forget.conf", mode: "0600", content: shellSettings(settings) };
 }

@@ -11,6 +11,7 @@ import { packagesDigest } from "../hostFiles/packagesDigest";
 import { patchFiles } from "../hostFiles/patches";
 import { shortDigest } from "../hostFiles/shortDigest";
 import { formerIdentity } from "../pulumi/nodeTypes";
+import { type Kind, resourceName } from "../pulumi/resourceNames";
 import { Host } from "../ssh/host";
 import type { HostStep } from "../ssh/hostStep";
 import type { ClusterContext } from "./clusterContext";
@@ -18,6 +19,8 @@ import { NodeComponent } from "./nodeComponent";
 
 export interface ClusterNodeArgs extends ClusterContext {
     host: NodeConfig;
+    /** Removes the Node of a host that has got a new disk. Without it, the host does not join again. */
+    forgetFormer?(resource: string, parent: pulumi.Resource): HostStep;
 }
 
 /** Differences between masters and workers. */
@@ -67,12 +70,17 @@ export abstract class ClusterNode extends NodeComponent {
         const kind = kindOf(this);
         this.kind = kind;
         const { cluster, clusterId, plan, host, access, runner, pki, repairs } = args;
+        const recorded = args.machines?.get(host.name)?.record(this);
+        // If that is refused, the host's resources keep the connection to the former machine, whose node can still leave.
+        const forgotten = this.onNewDisk("forget-former", (name) => args.forgetFormer?.(name, this));
         this.host = new Host(host.name, {
             cluster,
             clusterId,
             access,
             runner,
             repairs: repairs[host.name],
+            rebuilds:
+                recorded && pulumi.all([recorded, forgotten?.apply((step) => step?.urn)]).apply(([count]) => count),
             brief: kind.role === "worker", // there may be hundreds
         });
         this.config = host;
@@ -191,11 +199,16 @@ export abstract class ClusterNode extends NodeComponent {
                 ...serving,
             ]);
         const step = withGeneration("join", this.args.plan);
+        const dependsOn = [this.prepared, ...after];
+        const rejoined = this.onNewDisk("rejoin", (name) =>
+            this.host.stepOnce(name, step, pulumi.secret(files), { parent: this, dependsOn }),
+        );
         const joined = this.host.stepOnce(this.host.resourceName("join"), step, pulumi.secret(files), {
             ...this.optionsOf("join"),
-            dependsOn: [this.prepared, ...after],
+            dependsOn: rejoined?.apply((step) => (step ? [...dependsOn, step] : dependsOn)) ?? dependsOn,
             joins: true,
         });
+        this.args.machines?.get(host.name)?.check(this.host, joined, this);
         if (host.reset) {
             this.host.checkJoin(joined, this.prepared, this);
         }
@@ -209,6 +222,18 @@ export abstract class ClusterNode extends NodeComponent {
             });
         }
         return joined;
+    }
+
+    /** Registers a step once for each new disk. It has no delete, so nothing of the former machine reaches the new one. */
+    private onNewDisk(
+        kind: Kind,
+        register: (resource: string) => HostStep | undefined,
+    ): pulumi.Output<HostStep | undefined> | undefined {
+        const { cluster, host, machines, forgetFormer } = this.args;
+        const machine = forgetFormer && machines?.get(host.name);
+        return machine?.rebuilds.apply((count) =>
+            count > 0 ? register(resourceName(cluster, host.name, `${kind}-${count}`)) : undefined,
+        );
     }
 
     /** Adds the step's identity and the settings for draining to these files. */

@@ -4,6 +4,7 @@ import type { ClusterPlan } from "../../config/clusterPlan";
 import { administratorsGroup } from "../hostFiles/accessRules";
 import type { DeliveredFile } from "../hostFiles/delivery";
 import { signingCaFile } from "../hostFiles/kubeadmConfiguration";
+import { withClientAccess } from "../hostFiles/kubeconfig";
 import { renderOidcKubeconfig } from "../hostFiles/oidcKubeconfig";
 import { pkiType } from "../pulumi/clusterTypes";
 import { secretIfAny } from "../pulumi/keepSecret";
@@ -151,18 +152,20 @@ export class Pki extends pulumi.ComponentResource {
 
     /** Kubeconfig of the cluster's administrator, a secret. It is saved on no host. */
     adminKubeconfig(endpoint: string): pulumi.Output<string> {
-        return this.admin.kubeconfig(endpoint);
+        return this.admin.kubeconfig(endpoint).apply((text) => withClientAccess(text, this.plan.clientAccess));
     }
 
     /** Kubeconfig for the people of `oidc`; undefined without an issuer. */
     oidcKubeconfig(): pulumi.Output<string> | undefined {
-        const { endpoint, oidc = [] } = this.plan;
+        const { endpoint, clientAccess, oidc = [] } = this.plan;
         if (oidc.length === 0) {
             return undefined;
         }
         // A certificate is public, but is marked as a secret if it was read together with its key.
-        const text = pulumi.unsecret(this.kubernetesCa.trusted).apply((ca) => renderOidcKubeconfig(endpoint, ca, oidc));
-        return secretIfAny(text, /^cluster\.oidc\b/);
+        const text = pulumi
+            .unsecret(this.kubernetesCa.trusted)
+            .apply((ca) => withClientAccess(renderOidcKubeconfig(endpoint, ca, oidc), clientAccess));
+        return secretIfAny(text, /^cluster\.(oidc|clientAccess)\b/);
     }
 
     /** File by which a host checks which cluster a step is for. It comes first on stdin. */

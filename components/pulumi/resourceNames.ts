@@ -13,6 +13,9 @@ export const kinds = {
     ofAddress: ["peer", "peer-hold", "virtual-ip", "virtual-ip-hold"],
     /** A host's turn in a round of `maintenance.generation`. */
     ofMaintenance: ["patch", "resume"],
+    ofMachine: ["machine", "check-machine"],
+    /** Of a worker with a new disk. These have a number in their name, too: "rejoin-2". */
+    ofRebuild: ["forget-former", "rejoin"],
     others: ["prepare", "stage", "check-join", "check-etcd", "maintain-etcd", "revoke-again", "inspect", "state"],
 } as const;
 
@@ -39,6 +42,7 @@ export function kindOf(
     const found = name
         .slice(node.length + 1)
         .replace(new RegExp(`(${attemptSuffix}|${undoSuffix})$`), "")
+        .replace(/^(forget-former|rejoin)-\d+$/, "$1")
         .replace(/^(peer|virtual-ip)-.+?(-hold)?$/, "$1$2");
     return name.startsWith(`${node}-`) ? among.find((kind) => kind === found) : undefined;
 }

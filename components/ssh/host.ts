@@ -2,7 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { type DeliveredFile, listFile, stepInput } from "../hostFiles/delivery";
 import { secretIfAny, withSecretsMarked } from "../pulumi/keepSecret";
 import { nameInUrn } from "../pulumi/nameInUrn";
-import { resourceName } from "../pulumi/resourceNames";
+import { type Kind, resourceName } from "../pulumi/resourceNames";
 import type { ConnectionArgs } from "./connection";
 import { allScripts, hostScripts, runStep, unpackAndRun } from "./hostScripts";
 import type { HostStep, HostStepArgs } from "./hostStep";
@@ -57,6 +57,8 @@ export interface HostArgs {
     clusterId?: pulumi.Output<string>;
     /** Number of times that changes by hand were undone. Default: none */
     repairs?: pulumi.Output<number>;
+    /** Number of times that the host has got a new disk. With each one, its steps run again. Default: none */
+    rebuilds?: pulumi.Output<number>;
     /** Whether previews name the changed files, but do not show their text. Then the state is smaller. Default: no. */
     brief?: boolean;
 }
@@ -193,6 +195,11 @@ export class Host {
         this.step("check-join", files, { parent, dependsOn: joined });
     }
 
+    /** Runs a command that changes nothing, as the login user, and again whenever it changes. */
+    ask(kind: Kind, command: pulumi.Input<string>, opts: pulumi.CustomResourceOptions): void {
+        this.command(this.resourceName(kind), { create: command, update: command, atomic: true }, opts);
+    }
+
     /** Arguments of a step that runs once, for a resource outside this class (components/nodes/initHost.ts). */
     argsOnce(step: string, files: pulumi.Input<DeliveredFile[]>): HostStepArgs {
         return this.complete(this.commandsOnce(step, files));
@@ -223,7 +230,11 @@ export class Host {
     }
 
     private stdinOf(files: pulumi.Input<DeliveredFile[]>): pulumi.Output<string> {
-        const stdin = pulumi.all([this.args.clusterId, files]).apply(([id, known]) => stepInput(id, known));
+        const stdin = pulumi
+            .all([this.args.clusterId, files, this.args.rebuilds])
+            .apply(([id, known, rebuilds]) =>
+                stepInput(id, rebuilds ? [...known, listFile("rebuilds", [`${rebuilds}`])] : known),
+            );
         return secretIfAny(stdin, /^cluster\.(?!containerd\b)/);
     }
 

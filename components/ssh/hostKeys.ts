@@ -1,6 +1,6 @@
 import { isIP } from "node:net";
 import { type HostKey, parseHostKey } from "../../config/schema/hostKey";
-import { findAuthorities, findHostKey, revokingLine } from "../../config/ssh/knownHosts";
+import { findAuthorities, findHostKey, hasEntry, revokingLine } from "../../config/ssh/knownHosts";
 import { KnownHostsFile } from "../../config/ssh/knownHostsFile";
 import type { NamedFile, SshEndpoint } from "../../config/ssh/sshEndpoint";
 import type { Mistake } from "../../config/validation/configError";
@@ -68,6 +68,14 @@ export class HostKeys {
             this.unknown.set(path, { endpoint, why });
         }
         return undefined;
+    }
+
+    /** Whether the configuration says anything about the endpoint's key, or may in a file that is missing. */
+    isConfigured(endpoint: SshEndpoint): boolean {
+        const { hostKey, knownHosts } = endpoint;
+        const { host, port } = knownAs(endpoint);
+        const file = knownHosts && this.read(knownHosts);
+        return hostKey !== undefined || (file ? hasEntry(file, host, port) : knownHosts !== undefined);
     }
 
     /** All mistakes. Asks unknown hosts for their keys, so that a person can compare them. */

@@ -1,11 +1,14 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
+import { hostAndPortOf } from "../../config/schema/formats";
 import { isAuthorities } from "../../config/ssh/knownHosts";
 import { type SshEndpoint, sshEndpoints } from "../../config/ssh/sshEndpoint";
 import type { SshSecrets } from "../../config/sshSecrets";
 import { ConfigError } from "../../config/validation/configError";
 import { CommandLimits } from "./commandLimits";
 import type { ConnectionArgs as Connection } from "./connection";
+import { FirstUse } from "./firstUse";
+import type { SshServer } from "./hostKeyScan";
 import { HostKeys } from "./hostKeys";
 import { PrivateKeys } from "./privateKeys";
 import { ProjectFiles, unknownText } from "./projectFiles";
@@ -19,9 +22,13 @@ const patience = { dialErrorLimit: 15 };
 
 /**
  * Connections to all hosts of a cluster. Host keys are always checked: an unknown key is a mistake in the
- * configuration. Only a preview continues if a file or the SSH agent is missing, because it opens no connection.
+ * configuration, unless that trusts it on first use.
+ * Only a preview continues if a file or the SSH agent is missing, because it opens no connection.
  */
 export class SshAccess {
+    /** Its keys are known only after it has got their source. */
+    readonly firstUse = new FirstUse();
+    private readonly endpoints: Map<string, SshEndpoint>;
     private readonly files = new ProjectFiles();
     private readonly limits = new CommandLimits();
     private readonly hostKeys: HostKeys;
@@ -36,17 +43,18 @@ export class SshAccess {
      * @throws ConfigError that names every missing file and every missing key
      */
     constructor(
-        plan: ClusterPlan,
+        private readonly plan: ClusterPlan,
         private readonly secrets: SshSecrets = {},
         machines: Record<string, pulumi.Resource[]> = {},
         private readonly runner = plan.runner,
     ) {
         const endpoints = sshEndpoints(plan);
+        this.endpoints = endpoints;
         this.hostKeys = new HostKeys(this.files, [...endpoints.values()], this.limits);
         this.privateKeys = new PrivateKeys(this.files, secrets, this.limits);
         this.masterOf = new Map(plan.loadBalancers.map(({ name, master }) => [name, master]));
         for (const [name, endpoint] of endpoints) {
-            const connection = this.connect(endpoint);
+            const connection = this.connect(endpoint, this.masterOf.get(name) ?? name);
             const urns = machines[this.masterOf.get(name) ?? name]?.map(({ urn }) => urn) ?? [];
             // So each step on the host depends on them, and they are deleted after its last one.
             const host = urns.length > 0 ? pulumi.all(urns).apply(() => endpoint.host) : endpoint.host;
@@ -69,25 +77,39 @@ export class SshAccess {
         return password === undefined ? { how: "passwordless" } : { how: "password", password };
     }
 
-    private connect(endpoint: SshEndpoint): Connection {
+    /** @param name of the host, or of the one behind this bastion */
+    private connect(endpoint: SshEndpoint, name: string, isBastion = false): Connection {
         const { path, host, port, user, bastion, route } = endpoint;
-        const hostKey = this.hostKeys.keyOf(endpoint);
+        const isTrusted = this.plan.ssh.hostKeys === "firstUse" && !this.hostKeys.isConfigured(endpoint);
+        const hostKey = isTrusted ? undefined : this.hostKeys.keyOf(endpoint);
         const { openSsh: ofLogin, ...login } = this.privateKeys.login(endpoint);
         const hostKeyAlias = isAuthorities(hostKey ?? "") ? route?.hostKeyAlias : undefined;
         const openSsh = hostKeyAlias ? { ...ofLogin, hostKeyAlias } : ofLogin;
         if (bastion?.bastion) {
             this.limits.prevents("bastions", path, "is behind more than one bastion");
         }
+        const proxy = bastion && { proxy: this.connect(bastion, name, true) };
         return {
             host,
             port,
             user,
-            hostKey: hostKey ?? unknownText,
+            hostKey: isTrusted ? this.trustedKey({ host, port, ...proxy }, name, isBastion) : (hostKey ?? unknownText),
             ...login,
             ...(openSsh && this.runner !== "command" && { openSsh }),
             ...patience,
-            ...(bastion && { proxy: this.connect(bastion) }),
+            ...proxy,
         };
+    }
+
+    /** A bastion that is a host of the cluster has that host's key, which follows its `instance`. */
+    private trustedKey(to: Connection & SshServer, name: string, isBastion: boolean): Connection["hostKey"] {
+        for (const [other, endpoint] of isBastion && !to.proxy ? this.endpoints : []) {
+            if (!endpoint.bastion && endpoint.host === to.host && endpoint.port === to.port) {
+                return this.connect(endpoint, other).hostKey;
+            }
+        }
+        const key = this.firstUse.keyOf(name, isBastion ? hostAndPortOf(to.host, to.port) : name, to);
+        return pulumi.output(key).apply((known) => (known === undefined ? unknownText : pulumi.output(known)));
     }
 
     private report(): void {

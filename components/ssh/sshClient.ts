@@ -1,7 +1,7 @@
 import { connect as connectTo, type Socket } from "node:net";
 import { type AnyAuthMethod, Client, type ClientChannel, type ConnectConfig } from "ssh2";
 import { hostAndPortOf } from "../../config/schema/formats";
-import { fingerprint, parseHostKey } from "../../config/schema/hostKey";
+import { fingerprint, parseHostKey, usableTypes } from "../../config/schema/hostKey";
 import { agentOf, type Connection } from "./connection";
 import { RefusedLogin, silentFailure, withGreeting } from "./loginFailure";
 import { loginKeyOf } from "./loginKey";
@@ -64,6 +64,22 @@ export class SshClient {
             const words = `shows ${expected.type} ${other}, expected was ${fingerprint(expected)}`;
             throw new Error(`ssh: host key mismatch: ${hostAndPortOf(to.host, to.port ?? 22)} ${words}`);
         }
+    }
+
+    /** Returns the key that the host shows, and ends the connection before the login. */
+    async keyOf({ proxy, ...to }: Connection): Promise<string> {
+        const sock = await (proxy ? this.through(proxy as Connection, to) : this.reach(to));
+        return new Promise<string>((resolve, reject) => {
+            const hostVerifier = (key: Buffer): boolean => {
+                // It begins with its type: RFC 4253, section 6.6.
+                resolve(`${key.toString("ascii", 4, 4 + key.readUInt32BE())} ${key.toString("base64")}`);
+                return false;
+            };
+            const algorithms = { serverHostKey: usableTypes as "ssh-ed25519"[] };
+            open({ username: "none", readyTimeout: this.patience.login * 1000, algorithms, hostVerifier, sock }).catch(
+                reject,
+            );
+        }).finally(() => sock.destroy());
     }
 
     /** Ends the connections to bastions. */

@@ -16,7 +16,9 @@ const marked: Record<ChangeMark, string[]> = {
     "rolled out": [
         "kubernetesVersion",
         "endpoint",
+        "clientAccess",
         "ssh",
+        ...below([...members, ...loadBalancers], "instance"),
         ...below(loadBalancers, "name", "host", "hostKey", "ssh", "connectTimeoutSeconds", "idleTimeoutHours"),
         ...below(["loadBalancers[]"], "nodeIp", "lost"),
         ...below(["virtualIp"], "interface", "routerId", "failover"),
@@ -34,6 +36,7 @@ const marked: Record<ChangeMark, string[]> = {
         "snapshots",
         "runner",
         "protect",
+        "allowLossOf",
         "retainDataDays",
         "drift",
         "profile",
@@ -56,7 +59,7 @@ const marked: Record<ChangeMark, string[]> = {
     ],
     "join only": [
         ...below(members, "reset"),
-        ...below(nodes, "taints", "kubeadm.nodeRegistration", "kubeadm.joinConfiguration"),
+        ...below(nodes, "providerId", "taints", "kubeadm.nodeRegistration", "kubeadm.joinConfiguration"),
         "initMaster",
         "cloudProvider",
         "etcd.initHost",

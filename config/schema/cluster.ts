@@ -38,6 +38,10 @@ const node = z
             .describe(
                 "Address that kubelet and API server announce. Default: `host` if it is an IP address; otherwise kubeadm chooses. For dual stack, a pair: `IPV4,IPV6`.",
             ),
+        providerId: oneWord
+            .optional()
+            .meta({ examples: ["hcloud://4711"] })
+            .describe("`spec.providerID` of the Node, by which a cloud controller finds its machine."),
         labels: z
             .record(labelKey, labelValue)
             .meta({ examples: [{ "example.com/disk": "ssd" }] })
@@ -166,6 +170,15 @@ const proxy = z.strictObject({
         .meta({ examples: [["registry.example.com"]] }),
 });
 
+const clientAccess = z.strictObject({
+    endpoint: hostAndPort
+        .optional()
+        .describe("host:port that leads to the API servers. Default: the cluster's endpoint."),
+    proxyUrl: url(["socks5", "http", "https"], "socks5://127.0.0.1:1080")
+        .optional()
+        .describe("Proxy, such as that of `ssh -D`."),
+});
+
 const containerd = z.looseObject({
     upgrade: z
         .boolean()
@@ -185,6 +198,10 @@ export const clusterConfig = z.strictObject({
         .describe(
             "kubeadm's controlPlaneEndpoint, host:port. Default: `virtualIp` or the load balancer's address, with its port.",
         ),
+    clientAccess: clientAccess
+        .optional()
+        .meta({ examples: [{ proxyUrl: "socks5://127.0.0.1:1080" }] })
+        .describe("How the exported kubeconfigs and Pulumi reach the cluster, if not as its nodes do."),
     ssh: ssh
         .meta({ examples: [{ user: "ops", knownHosts: "./known_hosts" }] })
         .prefault({})
@@ -265,6 +282,13 @@ export const clusterConfig = z.strictObject({
         )
         .meta({ examples: ["command"] }),
     protect: z.boolean().default(false).describe("Makes `pulumi destroy` refuse to delete the cluster."),
+    allowLossOf: z
+        .array(nodeName)
+        .optional()
+        .meta({ examples: [["w1"]] })
+        .describe(
+            "Hosts with `instance` whose loss you accept: nodes that leave with local volumes, and workers or load balancers that get new disks at the same time. Remove the names after the run.",
+        ),
     retainDataDays: z
         .int()
         .min(0)

@@ -33,6 +33,13 @@ export const ssh = z.strictObject({
         .describe("Login user. Users other than root need sudo, without a password or with the secret `sudoPassword`."),
     port: portNumber.default(22).describe("Port of sshd."),
     ...sshFiles,
+    hostKeys: z
+        .enum(["configured", "firstUse"])
+        .optional()
+        .meta({ examples: ["firstUse"] })
+        .describe(
+            "`firstUse` trusts the key that a host without a configured one shows first, and keeps it in the state. Whoever intercepts that connection gets the cluster's keys. Default: `configured`.",
+        ),
     configFile: filePath
         .optional()
         .meta({ examples: ["~/.ssh/config"] })
@@ -62,6 +69,14 @@ export const hostFields = {
         .meta({ examples: ["ssh-ed25519 AAAAC3NzaC1lZDI1NTE5…"] })
         .optional()
         .describe("Host key as in /etc/ssh/ssh_host_*_key.pub. Default: looked up in `ssh.knownHosts`."),
+    instance: z
+        .string()
+        .min(1)
+        .optional()
+        .meta({ examples: ["4711/debian-13"] })
+        .describe(
+            "Text that changes when the host gets a new disk, such as its machine's id and image. Then a worker or load balancer is set up again, and the preview refuses a master or etcd host (docs/machines.md).",
+        ),
     ssh: sshOfHost
         .optional()
         .describe("SSH settings of this host that differ from `ssh` above; `bastion: none` connects directly."),

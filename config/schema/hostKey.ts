@@ -12,7 +12,7 @@ export interface HostKey {
  * Key types that can be checked, best first. The SSH client requests only the type of the configured key. For an
  * RSA key it requests "ssh-rsa", which sshd 8.8 and newer refuse.
  */
-const usableTypes = ["ssh-ed25519", "ecdsa-sha2-nistp256", "ecdsa-sha2-nistp384", "ecdsa-sha2-nistp521"];
+export const usableTypes = ["ssh-ed25519", "ecdsa-sha2-nistp256", "ecdsa-sha2-nistp384", "ecdsa-sha2-nistp521"];
 
 /** Parses "TYPE BASE64 …"; returns undefined if it is not a complete key. */
 export function parseHostKey(text: string): HostKey | undefined {

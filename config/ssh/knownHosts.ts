@@ -30,6 +30,11 @@ export function findHostKey(knownHosts: KnownHostsFile | string, host: string, p
         : whyNone(name, own, valid);
 }
 
+/** Whether any line is about this host, even one that revokes a key. */
+export function hasEntry(file: KnownHostsFile, host: string, port: number): boolean {
+    return linesFor(file, host, port).length > 0;
+}
+
 /** Returns the number of the line that revokes this key; undefined if there is none. */
 export function revokingLine(
     knownHosts: KnownHostsFile | string,

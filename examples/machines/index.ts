@@ -10,7 +10,7 @@ function machine(name: string) {
         dir: "../..",
     });
     const line = (number: number) => created.stdout.apply((text) => text.split("\n")[number].trim());
-    return { name, host: line(0), hostKey: line(1) };
+    return { name, host: line(0), hostKey: line(1), instance: created.id };
 }
 
 /** The other settings are in the stack file, under `kubeadm-ha:cluster`. */

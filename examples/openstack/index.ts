@@ -1,4 +1,3 @@
-import { remote } from "@pulumi/command";
 import * as openstack from "@pulumi/openstack";
 import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
@@ -30,11 +29,12 @@ function machine(name: string) {
         // A change of these would rebuild or replace all instances at once, and their nodes would be lost with their disks.
         { ignoreChanges: ["imageName", "imageId", "userData", "keyPair"] },
     );
-    const booted = new remote.Command(`${name}-booted`, {
-        connection: { host: instance.accessIpV4, user, hostKey, dialErrorLimit: 60 },
-        create: "cloud-init status --wait || [ $? = 2 ]", // 2: done, with warnings
-    });
-    return { name, host: pulumi.all([instance.accessIpV4, booted.id]).apply(([address]) => address), hostKey };
+    return {
+        name,
+        host: instance.accessIpV4,
+        hostKey,
+        instance: pulumi.interpolate`${instance.id}/${instance.imageName}`,
+    };
 }
 
 export = async () => {

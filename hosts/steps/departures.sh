@@ -92,6 +92,11 @@ refuse_too_few_masters() {
     members=$((members + 1))
     conditions+="; $name $(format_condition "$condition")"
   done <"$roster.new"
+  if [ "$members" = 0 ]; then
+    # All masters are new. They join only a healthy etcd, and no master leaves before that.
+    [ "${ADOPTED:-no}" = yes ] || return 0
+    die "the masters of an adopted cluster cannot all be replaced in one run" "add the new ones, run 'pulumi up', then remove the former ones"
+  fi
   needed=$(quorum_of "$members")
   [ "$healthy" -lt "$needed" ] || return 0
   die "without $(departing | sed -n 's/^master \([^ ]*\).*/\1/p' | paste -sd ' ') etcd would lose its quorum: of the $members masters that stay, $healthy are healthy and $needed are needed (${conditions#; })" \

@@ -10,6 +10,7 @@ set -euo pipefail
 . "$STEP_LIB/load-balancer/service.sh"
 . "$STEP_LIB/node/new-host.sh"
 . "$STEP_LIB/packages/manager.sh"
+. "$STEP_LIB/system/cloud-init.sh"
 . "$STEP_LIB/system/firewall.sh"
 . "$STEP_LIB/system/selinux.sh"
 
@@ -48,6 +49,7 @@ receive_files_for_present_name() {
 receive_file # the cluster's CA
 refuse_other_load_balancer /run/kubeadm-ha/cluster-ca.crt
 receive_files_for_present_name
+[ -e "$nginx_conf" ] || wait_for_cloud_init
 if [ ! -e "$nginx_conf" ]; then
   refuse_red "$(check_selinux)"
   report_new_host check_new_load_balancer

@@ -21,6 +21,7 @@ set -euo pipefail
 . "$STEP_LIB/node/swap.sh"
 . "$STEP_LIB/packages/containerd-upgrade.sh"
 . "$STEP_LIB/packages/node-upgrade.sh"
+. "$STEP_LIB/system/cloud-init.sh"
 . "$STEP_LIB/system/firewall.sh"
 . "$STEP_LIB/system/network-manager.sh"
 . "$STEP_LIB/system/selinux.sh"
@@ -92,6 +93,7 @@ wipe_or_refuse() {
 receive_file # the cluster's CA
 receive_file # the settings, which replace the old ones only after the checks below
 . "$host_conf.new"
+if is_new_host; then wait_for_cloud_init; fi
 refuse_forgotten_adoption
 refuse_missed_phase
 if [ "$ROLE" = etcd ]; then

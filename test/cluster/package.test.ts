@@ -95,7 +95,7 @@ describe("program with instances in OpenStack (examples/openstack) @long", funct
         const tsc = join(projectFolder, "node_modules", ".bin", "tsc");
         execFileSync(tsc, ["--noEmit", "--project", stack.programFolder], { stdio: "inherit" });
         const names = stack.plan().map(({ name }) => name);
-        for (const name of ["m3", "m3-booted", "prod-m3-join", "prod-w2-join"]) {
+        for (const name of ["m3", "prod-m3-join", "prod-w2-join"]) {
             assert.ok(names.includes(name), `${name} is not in ${names}`);
         }
     });

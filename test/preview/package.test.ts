@@ -22,7 +22,7 @@ describe("Pulumi package", function () {
     });
 
     it("plans a cluster on machines whose addresses are not known yet", () => {
-        cluster.configure(cluster.config());
+        cluster.configure(cluster.config({ workers: [{ ...cluster.config().workers[0], instance: "a" }] }));
         const names = cluster.stack.plan().map(({ name }) => name);
         for (const name of ["m1-machine", "prod-first-master-found", "prod-m3-join", "prod-w1-join"]) {
             assert.ok(names.includes(name), `${name} is not in ${names}`);
@@ -34,10 +34,22 @@ describe("Pulumi package", function () {
         cluster.stack.upOrThrow();
         assert.deepEqual(cluster.stack.plan(), []);
         cluster.configure(cluster.config({}, ["m1", "m2", "m3"], []));
+        for (const _ of [1, 2]) {
+            assert.throws(() => cluster.stack.upOrThrow(), /cannot be listed/);
+        }
+        assert.ok(!cluster.hosts.stepsOn("127.0.0.21").includes("leave"));
+        cluster.configure(cluster.config({ allowLossOf: ["w1"] }, ["m1", "m2", "m3"], []));
         const { output } = cluster.stack.upOrThrow();
         // "reset" runs when this resource is deleted.
         assert.ok(output.indexOf("prod-w1-host deleted") > 0, output);
         assert.ok(output.indexOf("w1-machine deleted") > output.indexOf("prod-w1-host deleted"), output);
+    });
+
+    it("warns if a master's machine is replaced", () => {
+        assert.match(
+            cluster.stack.planFile("--replace", "**::m2-machine"),
+            /warning: m2: a resource that the host comes from/,
+        );
     });
 
     it("refuses a downgrade in the preview", () => {

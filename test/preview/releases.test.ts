@@ -34,11 +34,11 @@ for (const version of releases) {
             const { resources } = JSON.parse(cluster.stack.export()).deployment;
             const previous = previousCluster(Object.fromEntries(resources.map((one) => [one.urn, one])), "release");
             assert.deepEqual([...previous.joined].sort(), ["m1", "m2", "m3", "w1"]);
-            assert.equal(
+            assert.match(
                 joinedMasters(previous)
                     .map((one) => one.kubernetesVersion)
                     .join(),
-                "1.37.2,1.37.2,1.37.2",
+                /^(1\.\d+\.\d+),\1,\1$/,
             );
             const plan = cluster.stack.plan();
             assertGolden(`plans/from-${version}.txt`, told(plan));

@@ -110,6 +110,11 @@ export function settingChanges(folder: string): Map<string, SettingChange> {
             { etcd: existingEtcd },
             below("etcd", { endpoints: ["https://192.0.2.32:2379"], caFile: ca, certificateFile: ca }),
         ),
+        ...changes(
+            { "network.cni": "flannel" },
+            below("clientAccess", { endpoint: "example.org:443", proxyUrl: "socks5://127.0.0.1:1080" }),
+        ),
+        ...changes({}, { "ssh.hostKeys": "firstUse", allowLossOf: ["m1"] }),
         ...hostChanges(),
         ...clusterChanges(),
         ...packageChanges(),
@@ -118,7 +123,7 @@ export function settingChanges(folder: string): Map<string, SettingChange> {
 }
 
 function hostChanges(): [string, SettingChange][] {
-    const ofHost = { name: "other", host: "192.0.2.99", hostKey: otherKey, ssh: { user: "ops" } };
+    const ofHost = { name: "other", host: "192.0.2.99", hostKey: otherKey, instance: "b", ssh: { user: "ops" } };
     const ofBalancer = { ...ofHost, port: 7443, connectTimeoutSeconds: 5, idleTimeoutHours: 5 };
     const ofMember = { ...ofHost, nodeIp: "192.0.2.98", reset: true };
     const ofNode = {
@@ -126,6 +131,7 @@ function hostChanges(): [string, SettingChange][] {
         labels: { disk: "ssd" },
         taints: [{ key: "dedicated", effect: "NoSchedule" }],
         drained: true,
+        providerId: "hcloud://4711",
         adopt: true,
         ...below("kubeadm", { nodeRegistration: { kubeletExtraArgs: extraArgs }, joinConfiguration: { timeouts } }),
         "kubeadm.patches": patches,

@@ -84,10 +84,10 @@ export class Application {
         assert.deepEqual(nodes.split(" ").sort(), ["w1", "w2"]);
     }
 
-    /** Changes the cluster while a client on w1 uses the Service. No request may fail. */
-    async serves(change: () => unknown): Promise<void> {
+    /** Changes the cluster while a client on this node uses the Service. No request may fail. */
+    async serves(change: () => unknown, host = "w1"): Promise<void> {
         const { name: lab, folder } = this.cluster.lab;
-        const network = `--net=/proc/${initOf({ lab, folder, host: "w1" })}/ns/net`;
+        const network = `--net=/proc/${initOf({ lab, folder, host })}/ns/net`;
         const client = [process.execPath, join(__dirname, "../clients/applicationClient.mjs"), `http://${service}`];
         const child = spawn("nsenter", [network, ...client], { stdio: ["pipe", "pipe", "inherit"] });
         await once(child.stdout, "data");

@@ -28,6 +28,9 @@ const refusedBy: [RegExp, string][] = [
 /** Settings that users set for one run and then remove. They describe no state, so no warning is due. */
 const instructions = /\.reset$|^initMaster$|^etcd\.initHost$/;
 
+/** Settings that only allow what is refused otherwise. */
+const permissions = ["allowLossOf", "ssh.hostKeys"];
+
 describe("a change of a setting", () => {
     const settings = [...new Set(settingsBelow(jsonSchemaOf(clusterConfig), ""))];
     const known = new Map<ClusterConfig, Effects>();
@@ -67,10 +70,14 @@ describe("a change of a setting", () => {
         }
     });
 
-    async function assertRolledOut(_: string, change: SettingChange): Promise<void> {
+    async function assertRolledOut(path: string, change: SettingChange): Promise<void> {
         const changed = await compare(change);
         assert.deepEqual(previewOf(change), { mistakes: [], warnings: [] });
-        assert.notDeepEqual(changed("applied"), [], "nothing changes in an existing cluster");
+        assert.equal(
+            changed("applied").length === 0,
+            permissions.includes(path),
+            "nothing changes in an existing cluster",
+        );
         for (const prepared of changed("staged").filter((name) => name.endsWith("-host"))) {
             const maintained = prepared.replace(/host$/, "node");
             assert.ok(changed("updates").includes(maintained), `${maintained} does not apply what ${prepared} gets`);

@@ -23,7 +23,7 @@ const everyHost: KubeadmClusterArgs = {
         loadBalancers: [host("lb1", 7), host("lb2", 8), host("lb3", 9, lost)],
         virtualIp: { address: "192.0.2.6" },
         masters: [host("m1", 11, { reset: true }), host("m2", 12), host("m3", 13, lost)],
-        workers: [host("w1", 21, { drained: true, reset: true }), host("w2", 22, lost), host("w3", 23)],
+        workers: [host("w1", 21, { drained: true, reset: true, instance: "a" }), host("w2", 22, lost), host("w3", 23)],
         etcd: { topology: "external", hosts: [host("e1", 31), host("e2", 32), host("e3", 33), host("e4", 34, lost)] },
         pki: { revoked: ["w3"] },
         snapshots: { s3 },
@@ -67,7 +67,7 @@ describe("names of a host's resources", () => {
         }
     });
 
-    it("are all in the table, which has no others except those of old states", () => {
+    it("are all in the table, which has no others except those that need a state", () => {
         const names = namesOfHosts(Object.values(states).flat(), [...stepTypes, hostStateType, stashType]);
         assert.deepEqual(
             names.filter((name) => !kindOf(name, nodeOf(name))),
@@ -79,7 +79,7 @@ describe("names of a host's resources", () => {
             Object.values(kinds)
                 .flat()
                 .filter((kind) => !found.includes(kind)),
-            ["leave"],
+            ["leave", ...kinds.ofRebuild],
         );
     });
 
@@ -115,6 +115,10 @@ describe("names of a host's resources", () => {
             });
 
             it("let recover forget all steps of a node, and no others", () => {
+                assert.doesNotMatch(
+                    withoutNodes(JSON.stringify({ deployment: { resources: states[runner] } }), "c", ["w1"]),
+                    /w1-machine/,
+                );
                 for (const name of ["m1", "w1", "e1"]) {
                     assert.deepEqual(
                         forgotten((state) => withoutNodes(state, "c", [name])),

@@ -75,6 +75,17 @@ describe("load balancer before masters have joined", () => {
         assert.match(quorum(true), /m1 runs, but is slow or not ready.*repair the unhealthy masters; then run/);
     });
 
+    it("lets all masters be replaced, except those of an adopted cluster", () => {
+        const roster = (names) => names.map((name) => `master ${name} ${name} 22 ${name}:6443\n`).join("");
+        place(["m1", "m2", "m3"]);
+        host.write("var/lib/kubeadm-ha/serves-joined-masters", "");
+        host.write("var/lib/kubeadm-ha/roster", roster(["m1", "m2", "m3"]));
+        host.write("var/lib/kubeadm-ha/roster.new", roster(["m4", "m5", "m6"]));
+        const functions = host.read("scripts/steps/departures.sh").replace(/\ntrap [\s\S]*/, "");
+        assert.equal(run(`${functions}\nrefuse_too_few_masters\necho goes`), "goes");
+        assert.match(run(`${functions}\nADOPTED=yes refuse_too_few_masters`), /cannot all be replaced in one run/);
+    });
+
     function nginxFile(names: string[]): string {
         const settings = { port: 6443, connectTimeoutSeconds: 2, idleTimeoutHours: 24 };
         return nginxConfiguration(

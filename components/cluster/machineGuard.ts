@@ -1,0 +1,60 @@
+import type { ClusterPlan } from "../../config/clusterPlan";
+import type { Role } from "../hostFiles/hostSettings";
+import { hasChangedResources, hasNewInstance, type MachineFacts } from "../machines/machineRecord";
+import { someNames } from "./summary";
+import { batchSize } from "./upgradeOrder";
+
+/** Ends each warning about machines and their data. `check-plan` repeats the messages that have it. */
+export const seeMachines = "See docs/machines.md";
+
+/** Why a preview must fail. In a run it is too late: the machines have changed before the cluster sees them. */
+export function machineRefusals(
+    { upgrade, workers, loadBalancers, allowLossOf = [] }: ClusterPlan,
+    machines: MachineFacts[],
+): string[] {
+    const notAllowed = (names: string[]): string[] => names.filter((name) => !allowLossOf.includes(name));
+    const withData = withNewDisks(machines, "master", "etcd");
+    const ofWorkers = notAllowed(withNewDisks(machines, "worker"));
+    const ofBalancers = withNewDisks(machines, "load-balancer");
+    const limit = batchSize(upgrade, workers.length);
+    const refusals = [
+        withData.length > 0 &&
+            `The instance of ${someNames(withData)} changes, or is not known. A master or etcd host loses its data with its disk. Give the new machines new names: then they join before the old ones leave. If a disk is gone already, set 'lost: true' on its host, or follow docs/recovery.md.`,
+        ofWorkers.length > limit &&
+            `${someNames(ofWorkers)} would get new disks at the same time, without a drain, but upgrade.maxUnavailable is ${limit}. Change fewer in one run, give the new machines new names, or list them in allowLossOf.`,
+        ofBalancers.length === loadBalancers.length &&
+            notAllowed(ofBalancers).length > 0 &&
+            `Every load balancer would get a new disk, so the cluster would have no endpoint for a while. Keep one as it is, or set allowLossOf: [${ofBalancers.join(", ")}].`,
+    ].filter((refusal) => refusal !== false);
+    const ifIntact = `If a disk stays intact, as in a resize, remove the host's 'instance' for this run. ${seeMachines}`;
+    return refusals.length > 0 ? [...refusals, ifIntact] : [];
+}
+
+export function machineWarnings(machines: MachineFacts[]): string[] {
+    const unsure = machines.filter(
+        (one) => one.isInUse && !(one.instance && one.former?.instance) && hasChangedResources(one),
+    );
+    const messages: [hosts: string[], message: string][] = [
+        [
+            unsure.map(({ name }) => name),
+            "a resource that the host comes from changes. If its machine gets a new disk, all data on it is lost. Set 'instance' to guard against that",
+        ],
+        [
+            withNewDisks(machines, "worker"),
+            "with a new instance, a worker is not drained, loses its local volumes, and joins again",
+        ],
+        [
+            withNewDisks(machines, "load-balancer"),
+            "with a new instance, a load balancer loses its connections, and is set up again",
+        ],
+    ];
+    return messages.flatMap(([hosts, message]) =>
+        hosts.length > 0 ? `${someNames(hosts)}: ${message}. ${seeMachines}` : [],
+    );
+}
+
+function withNewDisks(machines: MachineFacts[], ...roles: Role[]): string[] {
+    return machines
+        .filter((one) => one.isInUse && roles.includes(one.role) && hasNewInstance(one))
+        .map(({ name }) => name);
+}

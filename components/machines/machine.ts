@@ -1,0 +1,71 @@
+import { isDeepStrictEqual } from "node:util";
+import * as pulumi from "@pulumi/pulumi";
+import { resolved } from "../pulumi/resolved";
+import { resourceName } from "../pulumi/resourceNames";
+import type { Connection } from "../ssh/connection";
+import { mayConnect, waitForSshd } from "../ssh/firstContact";
+import type { Host } from "../ssh/host";
+import { unknownText } from "../ssh/projectFiles";
+import type { SshAccess } from "../ssh/sshAccess";
+import { type MachineFacts, nextRecord } from "./machineRecord";
+
+/** The machine of a host that has an `instance`, comes from other resources, or is trusted on first use. */
+export class Machine {
+    /** Number of times that the host was set up again, including this run. */
+    readonly rebuilds: pulumi.Output<number>;
+
+    constructor(
+        private readonly cluster: string,
+        private readonly name: string,
+        private readonly facts: Promise<MachineFacts>,
+        private readonly access: SshAccess,
+    ) {
+        this.rebuilds = pulumi.output(facts.then((known) => nextRecord(known).rebuilds));
+    }
+
+    /** Saves the record, and waits for a machine that boots. Returns `rebuilds`, for the steps that come afterwards. */
+    record(parent: pulumi.Resource): pulumi.Output<number> {
+        const saved = new pulumi.Stash(
+            resourceName(this.cluster, this.name, "machine"),
+            { input: this.input() },
+            { parent },
+        );
+        return pulumi.all([this.rebuilds, saved.urn, this.booted(parent)]).apply(([rebuilds]) => rebuilds);
+    }
+
+    /** Asks the host whether it still has its node, whenever the machine has changed. */
+    check(host: Host, joined: pulumi.Resource, parent: pulumi.Resource): void {
+        const command = this.facts.then((facts) => checkCommand(facts));
+        host.ask("check-machine", command, { parent, dependsOn: joined });
+    }
+
+    private async input(): Promise<unknown> {
+        const [facts, hostKeys] = await Promise.all([this.facts, this.access.firstUse.keysOf(this.name)]);
+        const record = { ...nextRecord(facts), ...(hostKeys && { hostKeys }) };
+        // A saved plan must allow what the run finds.
+        if (pulumi.runtime.isDryRun() && !isDeepStrictEqual(record, facts.former)) {
+            return unknownText;
+        }
+        // The outputs can have a password, which could be guessed with the digest.
+        return { ...record, ...(record.resources && { resources: pulumi.secret(record.resources) }) };
+    }
+
+    private async booted(parent: pulumi.Resource): Promise<void> {
+        const facts = await this.facts;
+        if (mayConnect() && (!facts.isPrepared || nextRecord(facts).changes !== (facts.former?.changes ?? 0))) {
+            await waitForSshd((await resolved(this.access.connection(this.name))) as Connection, parent);
+        }
+    }
+}
+
+/** Needs neither root nor the scripts. Its argument makes it run again. */
+function checkCommand(facts: MachineFacts): string {
+    const { name, role } = facts;
+    const rejoin = `set lost: true on ${name}, run pulumi up, remove lost: true, and run it again.`;
+    const advice =
+        role === "worker"
+            ? `To let it join again, ${rejoin}`
+            : `If the cluster still answers, ${rejoin} Otherwise, follow docs/recovery.md.`;
+    const message = `${name} has lost its ${role === "etcd" ? "etcd member" : "node"}: its machine has a new disk. ${advice}`;
+    return `sh -c 'cat >/dev/null; [ -e /var/lib/kubeadm-ha/joined ] || { echo "${message}" >&2; exit 1; }' ${nextRecord(facts).changes}`;
+}

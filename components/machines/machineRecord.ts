@@ -1,0 +1,64 @@
+import type { Role } from "../hostFiles/hostSettings";
+
+/** Stands for an `instance` or a `providerId` in a preview. */
+export const notKnown = "not-known-yet";
+
+/** What the state keeps about a host's machine. It is saved before any step, so a run that stops forgets nothing. */
+export interface MachineRecord {
+    /** Digest of the setting `instance`, or `notKnown`. */
+    instance?: string;
+    /** Digest of the outputs of the resources that the host comes from. */
+    resources?: string;
+    /** Number of times that either has changed. */
+    changes: number;
+    /** Number of times that the host was set up again. */
+    rebuilds: number;
+    /** Those of the host and its bastions that were trusted on first use (components/ssh/firstUse.ts). */
+    hostKeys?: Record<string, string>;
+}
+
+/** A machine in this run, and what the state has of its host. */
+export interface MachineFacts extends Pick<MachineRecord, "instance" | "resources"> {
+    name: string;
+    role: Role;
+    former?: MachineRecord;
+    /** Digest of the outputs that the same resources had before this run. */
+    resourcesBefore?: string;
+    isPrepared: boolean;
+    /** Whether the host has joined, or is set up as a load balancer. */
+    isInUse: boolean;
+}
+
+export function hasNewInstance({ instance, former }: MachineFacts): boolean {
+    return instance === notKnown || (instance !== undefined && instance !== (former?.instance ?? instance));
+}
+
+/** A resource that was only renamed has no outputs in the state, but the recorded digest. */
+export function hasChangedResources({ resources, resourcesBefore, former }: MachineFacts): boolean {
+    return resources !== resourcesBefore && resources !== former?.resources;
+}
+
+export function nextRecord(machine: MachineFacts): MachineRecord {
+    const { instance, resources, former, resourcesBefore } = machine;
+    const hasChanged = hasNewInstance(machine) || resources !== (former?.resources ?? resourcesBefore);
+    return {
+        ...(instance && { instance }),
+        ...(resources && { resources }),
+        changes: (former?.changes ?? 0) + Number(hasChanged || instance !== former?.instance),
+        rebuilds: machine.isPrepared
+            ? rebuildsOf(machine, instance && former?.instance ? hasNewInstance(machine) : hasChanged)
+            : 0,
+    };
+}
+
+function rebuildsOf(machine: MachineFacts, hasChanged: boolean): number {
+    const before = machine.former?.rebuilds ?? 0;
+    switch (machine.role) {
+        case "load-balancer": // it has no data, and its steps do no harm on an intact disk
+            return before + Number(hasChanged);
+        case "worker": // without `instance`, a replacement that was refused is taken back
+            return machine.instance ? before + Number(hasNewInstance(machine)) : 0;
+        default: // a new join would hide the loss of data
+            return before + Number(hasChanged && !machine.isInUse);
+    }
+}

@@ -1,0 +1,61 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import * as pulumi from "@pulumi/pulumi";
+import { isMocked } from "../pulumi/mocks";
+import type { Connection } from "./connection";
+import { loginSeconds, RefusedLogin } from "./loginFailure";
+import { UnusableKey } from "./loginKey";
+import { needsOpenSsh } from "./openSsh";
+import { SshClient } from "./sshClient";
+
+/** Seconds in which a new machine must start its sshd. */
+export const bootSeconds = 300;
+
+/** Hosts that are asked at the same time share the connection to their bastion. */
+let shared: { client: SshClient; users: number } | undefined;
+
+/** Whether the program itself may connect to hosts. */
+export function mayConnect(): boolean {
+    return !pulumi.runtime.isDryRun() && !isMocked();
+}
+
+/** If the host does not answer in time, its first step says why. @param resource shows the progress */
+export async function waitForSshd(to: Connection, resource: pulumi.Resource): Promise<void> {
+    if (!to.proxy || !needsOpenSsh(to.proxy as Connection)) {
+        await shownHostKey(to, bootSeconds, resource).catch(() => {});
+    }
+}
+
+/**
+ * Waits until the host's sshd answers, and returns its key. Does not log in there.
+ * @throws Error that says why the host was not reached
+ */
+export async function shownHostKey(to: Connection, seconds: number, resource?: pulumi.Resource): Promise<string> {
+    shared ??= { client: new SshClient({ connect: 10, login: loginSeconds }), users: 0 };
+    const used = shared;
+    used.users++;
+    try {
+        return await retry(used.client, to, Date.now() + seconds * 1000, resource);
+    } finally {
+        if (--used.users === 0) {
+            shared = undefined;
+            await used.client.close();
+        }
+    }
+}
+
+async function retry(client: SshClient, to: Connection, end: number, resource?: pulumi.Resource): Promise<string> {
+    for (let refusals = 0; ; await sleep(refusals > 0 ? 20_000 : 3_000)) {
+        try {
+            return await client.keyOf(to);
+        } catch (error) {
+            const { message } = error as Error;
+            // A bastion that boots may refuse a login, but many block an address after five.
+            refusals += Number(error instanceof RefusedLogin);
+            const isFinal = refusals > 1 || error instanceof UnusableKey || /no matching|key mismatch/.test(message);
+            if (isFinal || Date.now() >= end) {
+                throw error;
+            }
+            pulumi.log.info(`waits for sshd at ${to.host}: ${message}`, resource, undefined, true);
+        }
+    }
+}

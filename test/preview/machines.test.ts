@@ -1,0 +1,125 @@
+import { strict as assert } from "node:assert";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { judgePlan } from "../../cli/checkPlan/judgement";
+import { useMachines } from "../support/engine/machines";
+import { StandInCluster } from "../support/engine/standInCluster";
+import { volumeList } from "../support/volumes";
+
+describe("machines in the same program", function () {
+    this.timeout(300_000);
+    this.bail(true);
+
+    const runner = process.env.RUNNER ?? "command";
+    let cluster: StandInCluster;
+    let changeMachines: ReturnType<typeof useMachines>;
+    let settings = {};
+
+    before(async () => {
+        cluster = await StandInCluster.start("machines");
+        const wipe = (what) => `rm -f $ADDRESS && echo "\${ADDRESS##*.} ${what}" >>ran`;
+        changeMachines = useMachines(cluster.stack, {
+            create: wipe("created"),
+            update: wipe("rebuilt"),
+            delete: wipe("deleted"),
+        });
+        cluster.hosts.runWith(`bash ${join(__dirname, "../support/engine/hostWithDisk.sh")} ${cluster.stack.folder}`);
+        write("failing", "");
+        write("volumes", volumeList(["w1"], ["w2"]));
+        changeMachines({});
+        change({ ...cluster.config({}, ["m1"]), runner });
+        up();
+    });
+    after(() => cluster?.remove());
+
+    it("warns of a new image, and fails for as long as the node is gone", () => {
+        changeMachines({ lb: "b", m1: "b" });
+        const { words } = judgePlan(cluster.stack.planFile(), {});
+        assert.match(words, /\*\*Warning:\*\* lb, m1: a resource that the host comes from changes/);
+        assert.match(words, /Kubernetes \S+ at \[unknown\], with 1 master/);
+        up(/m1 has lost its node: its machine has a new disk/);
+        changeMachines({ m1: "a" });
+        assert.doesNotMatch(up(/m1 has lost its node/).ran, /join|found/);
+        write("127.0.0.11", "");
+        up();
+    });
+
+    it("only records the first 'instance', and then opens no connection", () => {
+        changeMachines({}, { withInstance: true });
+        assert.equal(up().ran, "");
+        const connections = cluster.hosts.connections();
+        assert.doesNotMatch(up().output, /docs\/machines|updated/);
+        assert.equal(cluster.hosts.connections(), connections);
+    });
+
+    it("refuses a master's new disk before its machine is touched", () => {
+        changeMachines({ m1: "b" });
+        const { status, output } = cluster.stack.pulumi(["up", "--yes"]);
+        assert.match(output, /The instance of m1 changes, or is not known/);
+        assert.deepEqual([status === 0, read("ran")], [false, ""]);
+        changeMachines({ m1: "a" });
+    });
+
+    it("sets a worker and a load balancer up again whose machines are deleted first, also after a failure", () => {
+        changeMachines({ lb: "c", w1: "b" }, { replacement: "deletes first" });
+        change({ allowLossOf: ["lb"] });
+        assert.match(
+            judgePlan(cluster.stack.planFile(), {}).words,
+            /w1: .* not drained, loses its local volumes.*\(load balancer\) is set up again.*\(worker\) is set up again/s,
+        );
+        const ran = upFailingAt("21 join").ran + up().ran;
+        assert.match(ran, /21 deleted.*21 created.*10 install-load-balancer.*11 forget.*21 prepare.*21 join/s);
+        assert.equal(ran.match(/21 hold|10 hold|10 back-ends|11 forget/g).length, 5, ran);
+        assert.doesNotMatch(ran, /leave|reset|release|remove/);
+        assert.deepEqual(cluster.stack.plan(), []);
+    });
+
+    it("lets a worker leave from its former machine if that still ran, and the new one has got a new name", () => {
+        changeMachines({ w1: "c" }, { replacement: "creates first" });
+        change({ workers: [{ ...cluster.config().workers[0], host: "127.0.0.29" }] });
+        const refused = upFailingAt("11 forget").ran;
+        change(cluster.config({}, ["m1", "m2", "m3"], ["w2"]));
+        const ran = refused + up().ran;
+        assert.match(ran, /22 join.*21 leave.*21 reset.*21 deleted/s);
+        assert.deepEqual(ran.match(/^29 .*/gm), ["29 created", "29 deleted"]);
+    });
+
+    it("replaces three masters and a worker, after an interruption and the consent to lose a volume", () => {
+        write("volumes", volumeList(["w2"]));
+        change(cluster.config({}, ["m4", "m5", "m6"], ["w3"]));
+        const interrupted = upFailingAt("16 join");
+        assert.match(interrupted.output, /their local snapshots go with them/);
+        const before =
+            interrupted.ran + up(/With w2, the cluster loses the local volume store of the claim shop\/data/).ran;
+        assert.doesNotMatch(before, /leave|release|deleted/);
+        change({ allowLossOf: ["w2"] });
+        const ran = before + up().ran;
+        assert.match(ran, /16 join.*10 back-ends.*22 leave.*13 leave.*12 leave.*11 leave.*11 reset.*11 deleted/s);
+        assert.match(ran, /14 snapshot.*22 leave/s);
+        assert.doesNotMatch(ran, /found/);
+        assert.deepEqual(cluster.stack.plan(), []);
+    });
+
+    function change(changes) {
+        settings = { ...settings, ...changes };
+        cluster.configure(cluster.config(settings));
+    }
+
+    /** Returns what ran, as lines with the last number of the address: "11 join". */
+    function up(error?: RegExp) {
+        write("ran", "");
+        const { status, output } = cluster.stack.up();
+        assert.ok(error ? status !== 0 && error.test(output) : status === 0, output);
+        return { output, ran: read("ran") };
+    }
+
+    function upFailingAt(step) {
+        write("failing", step);
+        const run = up(/status 1/);
+        write("failing", "");
+        return run;
+    }
+
+    const write = (name, text) => writeFileSync(join(cluster.stack.folder, name), text);
+    const read = (name) => readFileSync(join(cluster.stack.folder, name), "utf8");
+});

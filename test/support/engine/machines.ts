@@ -1,0 +1,13 @@
+import { copyFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { TestStack } from "./stack";
+
+/** Gives a stack with the installed package machinesProgram.js. Returns a function that changes its machines. */
+export function useMachines({ folder }: TestStack, commands: Record<"create" | "update" | "delete", string>) {
+    copyFileSync(join(__dirname, "machinesProgram.js"), join(folder, "index.js"));
+    const machines = { commands, images: {} };
+    return (images: Record<string, string>, more: { withInstance?: boolean; replacement?: string } = {}) => {
+        Object.assign(machines.images, images);
+        writeFileSync(join(folder, "machines.json"), JSON.stringify(Object.assign(machines, more)));
+    };
+}

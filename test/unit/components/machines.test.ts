@@ -1,0 +1,99 @@
+import { strict as assert } from "node:assert";
+import { volumesOn } from "../../../components/cluster/localVolumes";
+import { machineRefusals } from "../../../components/cluster/machineGuard";
+import { checkMasterReplacement } from "../../../components/cluster/masterReplacement";
+import { nextRecord, notKnown } from "../../../components/machines/machineRecord";
+import { resolved } from "../../../components/pulumi/resolved";
+import { planCluster } from "../../../config/clusterPlan";
+import { pairCluster, smallCluster } from "../../support/configs/examples";
+import { register, registeredClusters } from "../../support/engine/register";
+import { previousWith } from "../../support/previousState";
+import { volumeList } from "../../support/volumes";
+
+const roles = { m: "master", e: "etcd", w: "worker", l: "load-balancer" };
+const former = { instance: "a", changes: 1, rebuilds: 1 };
+const changed = (name, more = {}) => ({
+    name,
+    role: roles[name[0]],
+    instance: "b",
+    former,
+    isPrepared: true,
+    isInUse: true,
+    ...more,
+});
+const refused = (config, ...machines) => machineRefusals(planCluster(config), machines).join();
+
+describe("a new instance", () => {
+    it("is refused for a master or etcd host, unless it is the first, or the host has not joined", () => {
+        const config = smallCluster({ allowLossOf: ["m1"] });
+        assert.match(refused(config, changed("m1"), changed("e1", { instance: notKnown })), /of m1, e1 changes/);
+        for (const more of [{ former: undefined }, { isInUse: false }, { instance: undefined }]) {
+            assert.equal(refused(config, changed("m1", more)), "");
+        }
+    });
+
+    it("is refused for too many workers and for all load balancers, unless that is allowed", () => {
+        const all = ["w1", "w2", "lb1", "lb2"].map((name) => changed(name));
+        assert.match(refused(pairCluster(), ...all), /w1, w2 would .*maxUnavailable is 1.*Every load balancer/);
+        assert.equal(refused(pairCluster(), all[0], all[2]), "");
+        assert.equal(refused({ ...pairCluster(), allowLossOf: ["w1", "lb1", "lb2"] }, ...all), "");
+    });
+
+    it("sets up again all but joined masters and etcd hosts, and no worker that was recovered or has lost the setting", () => {
+        const rebuilds = (...machines) => machines.map((machine) => nextRecord(machine).rebuilds);
+        assert.deepEqual(rebuilds(changed("w1"), changed("lb"), changed("m1", { isInUse: false })), [2, 2, 2]);
+        assert.deepEqual(rebuilds(changed("m1"), changed("e1")), [1, 1]);
+        assert.deepEqual(
+            rebuilds(changed("w1", { isPrepared: false }), changed("w1", { instance: undefined })),
+            [0, 0],
+        );
+    });
+});
+
+describe("nodes that leave", () => {
+    it("take only bound volumes with them that no other node can use", () => {
+        const count = (list) => volumesOn(["w1", "w2"], list).length;
+        assert.deepEqual([volumeList(["w1"]), volumeList(["w1"], ["w2"])].map(count), [1, 1]);
+        const others = [
+            volumeList(),
+            volumeList(["w1", "w3"]),
+            volumeList(["w1"], ["w3"]),
+            volumeList(["w1"]).replace("Bound", "Released"),
+        ];
+        assert.deepEqual(others.map(count), [0, 0, 0, 0]);
+    });
+
+    it("cannot be all masters if the version changes, but a default may be written out", () => {
+        const config = smallCluster({ masters: [{ name: "m9", host: "192.0.2.19" }], encryption: {} });
+        const check = (changes, ...machines) =>
+            checkMasterReplacement(
+                planCluster(smallCluster(changes)),
+                smallCluster(changes),
+                {
+                    ...previousWith(["m9"]),
+                    applied: { config, secrets: [] },
+                },
+                machines,
+            );
+        assert.match(check({ encryption: { generation: 1 } }).join(), /All masters are replaced/);
+        assert.throws(() => check({ encryption: {} }, changed("lb")), /every load balancer gets a new disk/);
+        assert.throws(() => check({ kubernetesVersion: "1.37.9" }), /kubernetesVersion: changes while all masters/);
+    });
+});
+
+describe("clientAccess", () => {
+    it("is in the exported kubeconfig and the provider, and reaches no host", async () => {
+        const clientAccess = { endpoint: "outside.test:443", proxyUrl: "socks5://127.0.0.1:1080" };
+        const resources = await register(["c", smallCluster({ clientAccess })]);
+        const { cluster } = JSON.parse(await resolved(registeredClusters()[0].kubeconfig)).clusters[0];
+        assert.deepEqual(
+            [cluster.server, cluster["tls-server-name"], cluster["proxy-url"]],
+            ["https://outside.test:443", "kubernetes", clientAccess.proxyUrl],
+        );
+        const users = resources.filter(({ inputs }) => JSON.stringify(inputs).includes("outside.test"));
+        assert.deepEqual(
+            users.map(({ type }) => type),
+            ["pulumi:providers:kubernetes"],
+        );
+    });
+});
