@@ -39,7 +39,7 @@ export function hostsOfStack(settings: Record<string, string>, clusters = (): Cl
         // Without a key, the login fails, and says why.
         access.firstUse.readFrom(async (owner, to) => known?.[owner] ?? shownHostKey(to, 0).catch(() => ""));
     }
-    return { plan, loginOf: (name) => ({ connection: access.connection(name), elevation: access.elevation(name) }) };
+    return { plan, loginOf: (name) => access.login(name) };
 }
 
 /** @throws Error if the state does not have the cluster's configuration */

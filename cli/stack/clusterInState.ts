@@ -102,11 +102,7 @@ export function clustersInState(exported: string): ClusterInState[] {
                 .flatMap((master) => host(master, "host") ?? [])
                 .sort((one, other) => one.name.localeCompare(other.name, "en", { numeric: true }));
             const key = parts.find(({ urn }) => nameInUrn(urn) === snapshotKeyName(cluster))?.outputs?.base64;
-            const hostKeys = [...parts, ...(members ?? [])]
-                .flatMap((part) => childrenOf(part.urn))
-                .flatMap((one) =>
-                    Object.entries((revealed(one.outputs?.input) as MachineRecord | undefined)?.hostKeys ?? {}),
-                );
+            const hostKeys = trustedKeys([...parts, ...(members ?? [])], resources);
             return {
                 ...(hostKeys.length > 0 && { hostKeys: Object.fromEntries(hostKeys) }),
                 ...(key !== undefined && {
@@ -149,6 +145,16 @@ interface StepState {
     stdin: string;
     delete: string;
     lastStdin: string;
+}
+
+/** The host keys in the records of these hosts' machines. */
+function trustedKeys(hosts: Resource[], resources: Resource[]): [owner: string, key: string][] {
+    const parents = new Set(hosts.map(({ urn }) => urn));
+    return resources
+        .filter(({ urn, parent = "" }) => parents.has(parent) && kindOf(nameInUrn(urn), nameInUrn(parent), ["machine"]))
+        .flatMap(({ outputs }) =>
+            Object.entries((revealed(outputs?.input) as MachineRecord | undefined)?.hostKeys ?? {}),
+        );
 }
 
 /** In a state before version 0.3.0, a worker can lack its component. */

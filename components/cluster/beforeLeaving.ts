@@ -115,8 +115,7 @@ async function takeSnapshot(context: ClusterContext, cluster: pulumi.Resource): 
 async function onAnyMaster({ plan, access }: ClusterContext, command: HostCommand, seconds?: number): Promise<string> {
     const failures: string[] = [];
     for (const { name } of plan.masters) {
-        const login = { connection: access.connection(name), elevation: access.elevation(name) };
-        const [outcome] = await runOnHosts([{ ...login, ...command }], {
+        const [outcome] = await runOnHosts([{ ...access.login(name), ...command }], {
             runner: new HostRunner({ ...timeouts, command: seconds }),
         });
         if ("stdout" in outcome) {

@@ -12,6 +12,7 @@ import type { SshServer } from "./hostKeyScan";
 import { HostKeys } from "./hostKeys";
 import { PrivateKeys } from "./privateKeys";
 import { ProjectFiles, unknownText } from "./projectFiles";
+import type { Login } from "./runOnHosts";
 import type { Elevation } from "./sudo";
 
 /**
@@ -75,6 +76,11 @@ export class SshAccess {
         }
         const password = this.secrets.sudoPasswords?.[this.masterOf.get(name) ?? name] ?? this.secrets.sudoPassword;
         return password === undefined ? { how: "passwordless" } : { how: "password", password };
+    }
+
+    /** For commands that run outside the engine. */
+    login(name: string): Login {
+        return { connection: this.connection(name), elevation: this.elevation(name) };
     }
 
     /** @param name of the host, or of the one behind this bastion */

@@ -49,8 +49,8 @@ receive_files_for_present_name() {
 receive_file # the cluster's CA
 refuse_other_load_balancer /run/kubeadm-ha/cluster-ca.crt
 receive_files_for_present_name
-[ -e "$nginx_conf" ] || wait_for_cloud_init
 if [ ! -e "$nginx_conf" ]; then
+  wait_for_cloud_init
   refuse_red "$(check_selinux)"
   report_new_host check_new_load_balancer
 fi
