@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import ipaddr from "ipaddr.js";
 import { isTree, type Tree } from "../../config/files/tree";
 import { valueAt } from "../../config/validation/settingPath";
+import { apiServer } from "../hostFiles/kubeadmConfiguration";
 import { type Files, hasOnlyNamedFiles, meaningOf, pathsOf } from "./namedFiles";
 import type { RunningMaster } from "./nodeReader";
 import { type Argument, addressOf, type Component, components, type Extras, type StaticPod } from "./staticPod";
@@ -31,7 +32,9 @@ export function lostExtras({ pod, files }: PodWithFiles, wanted: PodWithFiles): 
             const kept = wanted.pod.extraArgs.flatMap((one) =>
                 one.name === argument.name ? valuesOf(one, wanted) : [],
             );
-            return valuesOf(argument, { pod, files }).some((value) => !kept.includes(value));
+            // An adoption adds these to the manifest, and only later to kubeadm-config.
+            const isOurs = apiServer.extraArgs.some((one) => isDeepStrictEqual(one, argument));
+            return !isOurs && valuesOf(argument, { pod, files }).some((value) => !kept.includes(value));
         }),
         extraEnvs: pod.extraEnvs.filter(
             (variable) =>

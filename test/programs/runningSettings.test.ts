@@ -34,6 +34,18 @@ describe("the settings that an adopted cluster runs with", function () {
         assert.deepEqual(await carriedSettings(plan(), nodes, master), {});
     });
 
+    it("do not include the arguments that an interrupted adoption has left out of kubeadm-config", async () => {
+        const lostWith = async (...args) => {
+            const master = await nodes.edited({ "kube-apiserver": (spec) => spec.containers[0].command.push(...args) });
+            return losses((await join(master)).differences).join();
+        };
+        assert.equal(
+            await lostWith("--shutdown-delay-duration=7s", "--shutdown-watch-termination-grace-period=5s"),
+            "",
+        );
+        assert.match(await lostWith("--shutdown-delay-duration=30s"), /--shutdown-delay-duration/);
+    });
+
     it("are named, and none is lost with what 'init --from' carries", async () => {
         const master = await nodes.edited(
             {
