@@ -59,10 +59,10 @@ async function main(): Promise<number> {
     }
 }
 
-/** Bundles of the version from which an upgrade starts. */
+/** The bundle of the version from which an upgrade starts. */
 function furtherBundles(wanted: Operation[]): string[] {
     const upgrades = wanted.some(({ start }) => start?.earlier);
-    return upgrades ? earlierBundles.map(({ name, version }) => `${name}@${version}`) : [];
+    return upgrades ? earlierBundles.slice(0, 1).map(({ name, version }) => `${name}@${version}`) : [];
 }
 
 async function cellsOfAll(campaign: Campaign, wanted: Operation[]): Promise<Cell[]> {

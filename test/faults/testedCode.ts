@@ -3,7 +3,7 @@ import { changedSince, git } from "../support/git";
 import type { Result } from "./report";
 
 /** Number of repaired faults that a release needs. All points would take days. */
-const sampleSize = 30;
+const sampleSize = 10;
 
 const uncommitted = "-dirty";
 

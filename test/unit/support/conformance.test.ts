@@ -110,13 +110,13 @@ describe("stale long tests", () => {
         assert.deepEqual(staleTests([], run).get("test:conformance"), ["(failed)"]);
     });
 
-    it("include the fault tests unless 30 faults were repaired on committed code, and none failed", () => {
+    it("include the fault tests unless 10 faults were repaired on committed code, and none failed", () => {
         const reasons = (faults) => staleTests([], undefined, faults).get("test:faults");
         const repaired = (count, commit = "HEAD") => Array(count).fill({ outcome: "ok", commit });
-        assert.deepEqual(reasons([...repaired(29), { outcome: "not reached" }]), ["(29 of 30 results)"]);
-        assert.deepEqual(reasons([...repaired(30), { outcome: "wrong" }]), ["(failed)"]);
-        assert.deepEqual(reasons(repaired(30, "abc1234-dirty")), ["(ran on uncommitted code)"]);
+        assert.deepEqual(reasons([...repaired(9), { outcome: "not reached" }]), ["(9 of 10 results)"]);
+        assert.deepEqual(reasons([...repaired(10), { outcome: "wrong" }]), ["(failed)"]);
+        assert.deepEqual(reasons(repaired(10, "abc1234-dirty")), ["(ran on uncommitted code)"]);
         const emptyTree = git("hash-object", "-t", "tree", "/dev/null");
-        assert.ok(reasons(repaired(30, emptyTree)).includes("hosts/step"));
+        assert.ok(reasons(repaired(10, emptyTree)).includes("hosts/step"));
     });
 });
