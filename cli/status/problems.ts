@@ -22,14 +22,12 @@ export function problemsOf(status: ClusterStatus, now = Date.now()): Map<string,
 }
 
 function clusterProblems(status: ClusterStatus, now: number): Finding[] {
-    const { endpoint, endpointReady, casEnd, hosts, unknownMembers, unknownNodes, virtualIp } = status;
+    const { endpointReady, casEnd, hosts, unknownMembers, unknownNodes, virtualIp } = status;
     const holders = hosts.filter(({ loadBalancer }) => loadBalancer?.hasVirtualIp).map(({ name }) => name);
     const balancers = hosts.filter(({ role }) => role === "load-balancer");
     const areKnown = balancers.every(({ loadBalancer }) => loadBalancer);
     return [
-        ...(endpointReady === false
-            ? [red(`the endpoint ${endpoint} does not lead to a ready API server`, "look at the load balancer")]
-            : []),
+        ...(endpointReady === false ? [outage(status)] : []),
         ...(virtualIp && (areKnown ? holders.length !== 1 : holders.length > 1)
             ? [
                   red(
@@ -60,10 +58,24 @@ function clusterProblems(status: ClusterStatus, now: number): Finding[] {
     ];
 }
 
+function outage(status: ClusterStatus): Finding {
+    return lacksQuorum(status)
+        ? red(
+              "etcd has no quorum, so the API does not answer",
+              "start the members that are down, and check the network between them; if they are lost, follow docs/recovery.md",
+          )
+        : red(`the endpoint ${status.endpoint} does not lead to a ready API server`, "look at the load balancer");
+}
+
+/** While the endpoint works, a member without a leader is only cut off from the others. */
+function lacksQuorum({ hosts, endpointReady }: ClusterStatus): boolean {
+    return !endpointReady && hosts.some(({ etcd }) => etcd?.answers) && !hosts.some(({ etcd }) => etcd?.hasLeader);
+}
+
 function hostProblems(host: HostStatus, status: ClusterStatus, now: number): Finding[] {
     const { silent, membership, faults, reboot, certificatesEnd, etcd, loadBalancer } = host;
     if (silent !== undefined) {
-        return [red(`does not answer: ${silent}`, adviceFor(silent, host))];
+        return [red(`does not answer: ${silent}`, adviceFor(silent, host, status))];
     }
     if (membership === "none") {
         return [
@@ -221,8 +233,8 @@ function balancerProblems({ backends, down, forwards }: LoadBalancerStatus, { ho
     ];
 }
 
-/** Only a host that is off may be lost: `lost: true` removes its etcd member. */
-function adviceFor(reason: string, { node }: HostStatus): string {
+/** Only a host that is off may be lost: `lost: true` removes its etcd member, which needs a quorum. */
+function adviceFor(reason: string, { node }: HostStatus, status: ClusterStatus): string {
     const [silence] = reason.split(" (the host said: "); // a banner can have any words
     if (/waiting for handshake|timed out during banner exchange|did not finish/.test(silence)) {
         return "it accepts connections, but is slow: look at its load, disk and network, then run this again";
@@ -232,6 +244,9 @@ function adviceFor(reason: string, { node }: HostStatus): string {
     }
     if (!/E(HOST|NET)UNREACH|ETIMEDOUT|timed out|No route to host|did not (answer|reach)/.test(silence)) {
         return "check login, host key and sudo, and /var/log/auth.log on this host";
+    }
+    if (lacksQuorum(status)) {
+        return "switch it on, or check the network to it";
     }
     return node?.conditions.includes("Ready")
         ? "its Node is Ready, so it may still run: check the network to it, and run this again in a minute"

@@ -12,6 +12,9 @@ describePart("recovery from a lost quorum", { hosts: ["m1", "m2", "m3", "w1"] },
         await cluster.etcdctl("m3", "put /next entry");
         await cluster.lose("m1");
         await cluster.lab.crash("m2");
+        const hasNoLeader = "curl --silent 127.0.0.1:2381/metrics | grep 'has_leader 0'";
+        await cluster.lab.ssh("m3", `for _ in $(seq 30); do ${hasNoLeader} && break; sleep 1; done`);
+        assert.match(cluster.stack.status().output, /etcd has no quorum/);
         await cluster.lab.crash("m3");
         await cluster.lab.start("m3");
         cluster.recover("--from", "m3");

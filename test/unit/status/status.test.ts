@@ -118,6 +118,17 @@ describe("status of a cluster", () => {
         assert.ok(!advisesLost(off[0], answer(node("m3"))), "its Node is Ready");
     });
 
+    it("begins with a lost quorum, which 'lost: true' does not repair", () => {
+        const off = "the host did not answer within 5 s";
+        const survivor = (endpoint) =>
+            answer("fact\tetcd-health\t", "fact\tetcd_server_has_leader\t0", `fact\tendpoint\t${endpoint}`);
+        const words = (m2, m3) => inWords(...examined({ lb: balancer, m1: off, m2, m3, w1: answer() }));
+        assert.match(words(off, survivor("000")), /\n\nred +etcd has no quorum.*\n.*docs\/recovery.md/);
+        assert.doesNotMatch(words(off, survivor("000")), /lost: true|look at the load balancer/);
+        assert.doesNotMatch(words(off, survivor("200")), /quorum/);
+        assert.doesNotMatch(words(master(1, "fact\tendpoint\t000"), survivor("000")), /quorum/);
+    });
+
     it("tells a full etcd and a slow member from a dead one", () => {
         const m1 = master(1, 'fact\tetcd-health\t{"health":"false","reason":"ALARM NOSPACE"}'); // from etcd 3.7.0
         const m2 = master(0, "fact\tetcd-health\t");
