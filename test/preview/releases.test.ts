@@ -18,6 +18,7 @@ const stepsOnWorker: Record<string, string[]> = {
     "0.2.0": ["hold", "hold", "maintain", "prepare"],
     "05c9130": ["hold", "hold", "prepare"],
     "0.3.0": ["prepare"],
+    "0.4.0": [],
 };
 
 for (const version of releases) {
