@@ -16,7 +16,7 @@ export interface Page {
 const head = `# Performance
 
 \`npm run bench\` writes this page. It runs both sides of each comparison alternately on one machine, and reports the
-medians, with the range in brackets. A time without a range is of one round.
+medians, usually of three rounds, with the range in brackets. A time without a range is of one round.
 The seconds are valid only for that machine (%MACHINE%), so compare the ratios.
 The benchmarks use the installed package, \`runner: command\`, a file backend, and \`pulumi up --skip-preview\`.
 [The lab](lab.md#commands) has the times of the everyday commands.

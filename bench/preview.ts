@@ -121,7 +121,7 @@ function section(all: Measured[]): Section {
                 ]),
             },
             {
-                titles: ["workers", "engine", "bare", "Node", "bare", "state"],
+                titles: ["workers", "memory, engine", "bare", "memory, Node.js", "bare", "state"],
                 rows: all.map((one) => [String(one.workers), ...memoriesOf(one), bytes(one.stateSize)]),
             },
         ],
