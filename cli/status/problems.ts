@@ -69,7 +69,8 @@ function outage(status: ClusterStatus): Finding {
 
 /** While the endpoint works, a member without a leader is only cut off from the others. */
 function lacksQuorum({ hosts, endpointReady }: ClusterStatus): boolean {
-    return !endpointReady && hosts.some(({ etcd }) => etcd?.answers) && !hosts.some(({ etcd }) => etcd?.hasLeader);
+    const works = endpointReady || hosts.some(({ loadBalancer }) => loadBalancer?.forwards);
+    return !works && hosts.some(({ etcd }) => etcd?.answers) && !hosts.some(({ etcd }) => etcd?.hasLeader);
 }
 
 function hostProblems(host: HostStatus, status: ClusterStatus, now: number): Finding[] {

@@ -122,9 +122,10 @@ describe("status of a cluster", () => {
         const off = "the host did not answer within 5 s";
         const survivor = (endpoint) =>
             answer("fact\tetcd-health\t", "fact\tetcd_server_has_leader\t0", `fact\tendpoint\t${endpoint}`);
-        const words = (m2, m3) => inWords(...examined({ lb: balancer, m1: off, m2, m3, w1: answer() }));
+        const words = (m2, m3, lb = answer()) => inWords(...examined({ lb, m1: off, m2, m3, w1: answer() }));
         assert.match(words(off, survivor("000")), /\n\nred +etcd has no quorum.*\n.*docs\/recovery.md/);
         assert.doesNotMatch(words(off, survivor("000")), /lost: true|look at the load balancer/);
+        assert.doesNotMatch(words(off, survivor("000"), balancer), /quorum/);
         assert.doesNotMatch(words(off, survivor("200")), /quorum/);
         assert.doesNotMatch(words(master(1, "fact\tendpoint\t000"), survivor("000")), /quorum/);
     });
