@@ -33,7 +33,7 @@ export function lostExtras({ pod, files }: PodWithFiles, wanted: PodWithFiles): 
                 one.name === argument.name ? valuesOf(one, wanted) : [],
             );
             // An adoption adds these to the manifest, and only later to kubeadm-config.
-            const isOurs = apiServer.extraArgs.some((one) => isDeepStrictEqual(one, argument));
+            const isOurs = kept.length === 0 && apiServer.extraArgs.some((one) => isDeepStrictEqual(one, argument));
             return !isOurs && valuesOf(argument, { pod, files }).some((value) => !kept.includes(value));
         }),
         extraEnvs: pod.extraEnvs.filter(

@@ -44,6 +44,9 @@ describe("the settings that an adopted cluster runs with", function () {
             "",
         );
         assert.match(await lostWith("--shutdown-delay-duration=30s"), /--shutdown-delay-duration/);
+        const delay = (value) => ({ apiServer: { extraArgs: [{ name: "shutdown-delay-duration", value }] } });
+        const changed = await manage(await nodes.edited({}, {}, delay("7s")), { clusterConfiguration: delay("30s") });
+        assert.match(losses(changed).join(), /value of --shutdown-delay-duration/);
     });
 
     it("are named, and none is lost with what 'init --from' carries", async () => {
