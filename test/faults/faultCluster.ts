@@ -9,7 +9,7 @@ import { EngineRun } from "./engineRun";
 import { HostTrace } from "./hostTrace";
 import { type ClusterState, loadBalancer, spareMasters, worker } from "./operations";
 
-const [{ kubernetes: earlierVersion }] = earlierVersions;
+export const [{ kubernetes: earlierVersion }] = earlierVersions;
 const ofEarlierVersion: Partial<ClusterConfig> = {
     kubernetesVersion: earlierVersion,
     packages: { source: "bundle", url: `file:///media/kubeadm-ha/${earlierVersion}` },

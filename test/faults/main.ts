@@ -2,10 +2,10 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Command, Option } from "commander";
 import { ensure, pulumiPieces } from "../../toolchain/ensure";
-import { earlierBundles } from "../../toolchain/kubernetes/bundle";
 import { projectFolder } from "../../toolchain/projectState";
 import { runMain } from "../../toolchain/runMain";
 import { Campaign } from "./campaign";
+import { earlierVersion } from "./faultCluster";
 import { type Cell, cellName, inTurn, rowsOf, shuffled } from "./matrix";
 import { type Operation, operations } from "./operations";
 import { pageOf, report } from "./report";
@@ -62,7 +62,7 @@ async function main(): Promise<number> {
 /** The bundle of the version from which an upgrade starts. */
 function furtherBundles(wanted: Operation[]): string[] {
     const upgrades = wanted.some(({ start }) => start?.earlier);
-    return upgrades ? earlierBundles.slice(0, 1).map(({ name, version }) => `${name}@${version}`) : [];
+    return upgrades ? [`bundle@${earlierVersion}`] : [];
 }
 
 async function cellsOfAll(campaign: Campaign, wanted: Operation[]): Promise<Cell[]> {
