@@ -21,10 +21,8 @@ describePart(
         });
 
         it("renews pod tokens before it removes the key that signed them", async () => {
-            // Simulates a kubelet that got its token from an API server that still used the old key.
-            const uid = cluster.kubectl("get", "pod", "bystander", "--output=jsonpath={.metadata.uid}");
-            const file = `/var/lib/kubelet/pods/${uid}/volumes/kubernetes.io~projected/*/token`;
-            await cluster.lab.ssh("w1", `printf %s '${oldToken}' >$(echo ${file})`);
+            await keepTokenUntilKubeletRestarts(oldToken);
+            assert.equal(token(cluster), oldToken);
             await phase({ generation: 2 });
             assert.notEqual(token(cluster), oldToken);
             const { stdout } = await cluster.lab.ssh("w1", "cat /var/log/kubeadm-ha/prepare.log");
@@ -35,6 +33,22 @@ describePart(
             cluster.destroy();
             return cluster.areClean([...cluster.masters, ...cluster.members]);
         });
+
+        /**
+         * Simulates a kubelet that has cached a token from an API server that still used the old key. At each sync of the
+         * pod, kubelet corrects the link's target, but not a file in place of the link (pkg/volume/util/atomic_writer.go).
+         */
+        async function keepTokenUntilKubeletRestarts(cached) {
+            const uid = cluster.kubectl("get", "pod", "bystander", "--output=jsonpath={.metadata.uid}");
+            const commands = [
+                `cd /var/lib/kubelet/pods/${uid}/volumes/kubernetes.io~projected/*`,
+                "cat >token.new",
+                "mv token.new token",
+                "kubelet=$(systemctl show --property MainPID --value kubelet)",
+                'systemd-run --same-dir sh -c "tail --pid $kubelet --follow /dev/null; ln -sf ..data/token token"',
+            ];
+            await cluster.lab.ssh("w1", commands.join(" && "), { stdin: cached });
+        }
 
         async function phase(pki): Promise<string> {
             let output: string;
