@@ -49,7 +49,10 @@ export class Recovery extends RecoveredKeys {
         if (!manager) {
             return undefined;
         }
-        const annotations = { ...props.metadata.annotations, "pulumi.com/patchFieldManager": manager };
+        const withManager = (others?: object): object => ({ ...others, "pulumi.com/patchFieldManager": manager });
+        // pulumi.output() would make all annotations unknown or secret if one is.
+        const given: object | undefined = props.metadata.annotations;
+        const annotations = pulumi.Output.isInstance<object>(given) ? given.apply(withManager) : withManager(given);
         return { props: { ...props, metadata: { ...props.metadata, annotations } }, opts };
     };
 

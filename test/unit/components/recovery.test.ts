@@ -76,6 +76,15 @@ describe("a recovered cluster", function () {
         assert.equal(annotations["pulumi.com/patchFieldManager"], "former");
     });
 
+    it("patches the labels of a Node with the field manager of the lost stack", async () => {
+        const workers = [{ name: "w1", host: "192.0.2.21", hostKey, labels: { zone: "a" } }];
+        const all = await recovered(smallCluster({ workers }), { fieldManagers: { "node-w1": "former" } });
+        assert.deepEqual(inputsOf(all, "addons-w1-labels").metadata.annotations, {
+            "pulumi.com/patchForce": "true",
+            "pulumi.com/patchFieldManager": "former",
+        });
+    });
+
     it("refuses a member of etcd whose certificate it cannot issue, before anything is registered", async () => {
         const { "etcd/ca.key": _, ...pki } = pkiOnMasters;
         const client = { "prod-pki-etcd-client.crt": testCa.certificate, "prod-pki-etcd-client.key": "key" };
