@@ -9,7 +9,7 @@ const quickTests = {
 };
 
 module.exports = {
-    require: ["tsx/cjs"],
+    require: ["tsx/cjs", require.resolve("./test/deadline.ts")],
     timeout: 60_000,
     extension: ["ts"],
     "fail-zero": true,

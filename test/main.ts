@@ -1,6 +1,7 @@
 import { Command } from "commander";
 import { inWords } from "../toolchain/duration";
 import { runMain } from "../toolchain/runMain";
+import { isPastDeadline } from "./deadline";
 import { type Count, failureReport, type Stage } from "./stages";
 import { provideFor, select, suites, titlesOf, withinScenarios } from "./suites";
 
@@ -43,8 +44,10 @@ async function main(): Promise<number> {
 async function timed({ title, run }: Stage): Promise<Count> {
     const started = Date.now();
     console.log(`\n== ${title}`);
-    const count = await run();
-    console.log(`== ${title}: ${said(count)} after ${inWords((Date.now() - started) / 1000)}`);
+    const count = isPastDeadline() ? { passed: 0, failed: 0, skipped: 1 } : await run();
+    const isCutShort = isPastDeadline() && count.skipped > 0;
+    const advice = isCutShort ? `. CI is out of time. Run: npm run test:integration -- ${title}` : "";
+    console.log(`== ${title}: ${said(count)} after ${inWords((Date.now() - started) / 1000)}${advice}`);
     return count;
 }
 

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { goCommand, goPiece } from "../toolchain/go";
 import { ensurePieces } from "../toolchain/maker";
 import { projectFolder } from "../toolchain/projectState";
+import { isPastDeadline } from "./deadline";
 
 /** Number of passed, failed and skipped tests. */
 export interface Count {
@@ -50,8 +51,8 @@ export function mocha(title: string, args: string[], { heard, env }: MochaOption
             const last = (word: string) =>
                 Number([...output.matchAll(new RegExp(`^ +(\\d+) ${word}`, "gm"))].pop()?.[1] ?? 0);
             const count = { passed: last("passing"), failed: last("failing"), skipped: last("pending"), output };
-            // A stage without any tests has failed.
-            return withStatus(count, count.passed + count.failed === 0 ? 1 : status);
+            // A stage that runs no test has failed, unless it had no time for one.
+            return withStatus(count, count.passed + count.failed === 0 && !isPastDeadline() ? 1 : status);
         },
     };
 }

@@ -42,6 +42,7 @@ const staticChecks: Part[] = [
 
 const quick: Part[] = [...staticChecks, mocha("mocha", [])];
 
+/** CI skips the last stages if it runs out of time, so the test of a real cluster comes early. */
 const integration: Part[] = [
     { ...onShellScripts("shellcheck", () => "shellcheck", ["--shell=bash"]), tools: ["git", "shellcheck"] },
     {
@@ -53,19 +54,22 @@ const integration: Part[] = [
         tools: ["age", "shellcheck", ...aptTools],
         pieces: [...pulumiPieces, "bundle"],
     },
+    { ...mocha("cluster", withoutLong("cluster")), ...withLab },
     { ...mocha("plan", inParallel("test/plan/*.test.ts")), ...withEngine },
     { ...mocha("preview", inParallel("test/preview/*.test.ts")), ...withEngine },
     { ...mocha("mistakes", ["test/mistakes/*.test.ts"]), ...withEngine },
     { ...mocha("outside", ["test/outside/*.test.ts"]), ...withLab },
     { ...goModule("command-plugin", "toolchain/command-plugin"), ...withEngine },
     { ...mocha("lab", ["test/lab/*.test.ts"]), ...withLab },
-    { ...mocha("cluster", withoutLong("cluster")), ...withLab },
     { ...mocha("external-etcd", withoutLong("packages")), ...withLab },
     // npm test runs the same tests with a sample of the points.
-    optionalInCi(mocha("steps", stepTests, { env: { STEP_POINTS: "all" } }), {
-        minutes: 20,
-        files: ["hosts", "components", "config", "test/steps", "test/support/steps"],
-    }),
+    optionalInCi(mocha("steps", stepTests, { env: { STEP_POINTS: "all" } }), [
+        "hosts",
+        "components",
+        "config",
+        "test/steps",
+        "test/support/steps",
+    ]),
 ];
 
 const previousBundle = `bundle@${earlierBundles[0].version}`;

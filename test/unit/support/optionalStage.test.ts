@@ -14,9 +14,10 @@ describe("a stage that is optional in CI", () => {
         process.env = env;
     });
 
-    async function runs({ failed = 0, files = ["index.ts"], deadline = Infinity } = {}) {
+    async function runs({ failed = 0, files = ["index.ts"], deadline = "Infinity" } = {}) {
+        process.env.TESTS_DEADLINE = deadline;
         const stage = { title: "example", run: async () => ({ passed: 1, failed, skipped: 0 }) };
-        return (await optionalInCi(stage, { minutes: 1, files }, deadline).run()).skipped === 0;
+        return (await optionalInCi(stage, files).run()).skipped === 0;
     }
 
     it("runs until it has passed, and again with other files", async () => {
@@ -24,8 +25,11 @@ describe("a stage that is optional in CI", () => {
         assert.ok(await runs({ files: ["package.json"] }));
     });
 
-    it("is skipped near the deadline, and never outside CI", async () => {
-        assert.ok(!(await runs({ deadline: Date.now() / 1000 })));
-        assert.ok((await runs()) && (await runs({ deadline: NaN })));
+    it("runs again if the deadline has cut it short", async () => {
+        assert.ok((await runs({ deadline: "1" })) && (await runs()));
+    });
+
+    it("is never skipped outside CI", async () => {
+        assert.ok((await runs()) && (await runs({ deadline: "" })));
     });
 });
