@@ -10,6 +10,11 @@ export const mochaHooks: RootHookObject = {
     beforeAll(this: Context): void {
         skipRestIfLate(this.test?.parent);
     },
+    beforeEach(this: Context): void {
+        if (isPastDeadline()) {
+            this.skip();
+        }
+    },
     afterEach(this: Context): void {
         skipRestIfLate(this.currentTest?.parent);
     },

@@ -38,7 +38,7 @@ async function main(): Promise<number> {
         console.log("\nThe tests that need the Pulumi engine, kubeadm, sshd or root: npm run test:integration");
     }
     console.log(`\n${said(total)}`);
-    return total.failed === 0 ? 0 : 1;
+    return total.failed === 0 && total.passed > 0 ? 0 : 1;
 }
 
 async function timed({ title, run }: Stage): Promise<Count> {

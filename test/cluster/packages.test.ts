@@ -4,6 +4,7 @@ import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { ClusterConfig } from "../../config/schema/cluster";
 import { pieceFolder } from "../../toolchain/locate";
+import { isPastDeadline } from "../deadline";
 import { LabCluster } from "../support/lab/labCluster";
 import { otherBundle } from "../support/lab/otherBundle";
 import { makeFlannelPluginImage } from "../support/outside/flannelPluginImage";
@@ -151,7 +152,7 @@ describe("package sources", function () {
             assert.equal(maxPods, "97 97");
         });
 
-        after(() => cluster.stack.destroyOrThrow());
+        after(() => isPastDeadline() || cluster.stack.destroyOrThrow());
     });
 
     /** Reduces a host to a minimal Debian installation. Its package lists have not been downloaded yet. */

@@ -1,5 +1,6 @@
 import { strict as assert } from "node:assert";
 import { createHash } from "node:crypto";
+import { isPastDeadline } from "../../deadline";
 import type { Cluster, State } from "./cluster";
 import type { Situation } from "./situations";
 import type { Step } from "./steps";
@@ -68,9 +69,12 @@ export function describeChange(title: string, change: Change): void {
         });
 
         const itAtPoints = (name: string, proceed: (step: Step) => Promise<void>) =>
-            it(name, async () => {
+            it(name, async function () {
                 const failures: string[] = [];
                 for (const point of select(points, change, `${seed} ${title} ${name}`)) {
+                    if (isPastDeadline() && failures.length === 0) {
+                        this.skip();
+                    }
                     cluster.restore(point.state);
                     cluster.settle(point.step.host);
                     await proceed(point.step)

@@ -6,6 +6,7 @@ import { join } from "node:path";
 
 const example = `
 describe("started", () => {
+    before(() => { if (process.env.SLOW_SETUP) process.env.TESTS_DEADLINE = "1"; });
     after(() => console.log("hook: outer cleanup"));
     describe("running", () => {
         after(() => console.log("hook: inner cleanup"));
@@ -27,19 +28,26 @@ describe("the deadline of CI", () => {
     });
     after(() => rmSync(folder, { recursive: true }));
 
-    function run(deadline, program, ...args) {
-        const env = { ...process.env, TESTS_DEADLINE: deadline };
-        return spawnSync(`node_modules/.bin/${program}`, args, { env, encoding: "utf8" }).stdout;
+    function run(variables, program, ...args) {
+        const env = { ...process.env, ...variables };
+        return spawnSync(`node_modules/.bin/${program}`, args, { env, encoding: "utf8" });
     }
 
     for (const mode of ["--no-parallel", "--parallel"]) {
-        const outcome = (deadline) =>
-            run(deadline, "mocha", mode, "--jobs=2", join(folder, "example.ts"))
-                .match(/(?<=hook: ).*|\d+ (passing|pending|failing)/g)
+        const outcome = (deadline, more = {}) =>
+            run({ TESTS_DEADLINE: deadline, ...more }, "mocha", mode, "--jobs=2", join(folder, "example.ts"))
+                .stdout.match(/(?<=hook: ).*|\d+ (passing|pending|failing)/g)
                 .join(", ");
 
         it(`skips the remaining tests, keeps failures and cleans up (${mode})`, () => {
             assert.equal(outcome("Infinity"), "inner cleanup, outer cleanup, 1 passing, 2 pending, 1 failing");
+        });
+
+        it(`starts no test if it passes during a setup (${mode})`, () => {
+            assert.equal(
+                outcome("Infinity", { SLOW_SETUP: "1" }),
+                "inner cleanup, outer cleanup, 0 passing, 4 pending",
+            );
         });
 
         it(`sets nothing up once it has passed (${mode})`, () => {
@@ -51,7 +59,9 @@ describe("the deadline of CI", () => {
         });
     }
 
-    it("names a stage that it skips", () => {
-        assert.match(run("1", "tsx", "test/main.ts", "lint"), /== lint: 0 passed, 0 failed, 1 skipped .* out of time/);
+    it("names a stage that it skips, and fails if it skips all", () => {
+        const { status, stdout } = run({ TESTS_DEADLINE: "1" }, "tsx", "test/main.ts", "lint");
+        assert.equal(status, 1);
+        assert.match(stdout, /== lint: 0 passed, 0 failed, 1 skipped .* out of time/);
     });
 });
