@@ -93,21 +93,21 @@ async function npmRun(command: "pulumi" | "kubectl" | "cli", args: string[]): Pr
 }
 
 const whatNext = `
-Your highly available cluster is up: three masters behind a load balancer, and a worker. Try next:
+Your highly available cluster is up: three masters behind a load balancer, and a worker.
 
-  # See what runs
+See what runs:
   ${asStarted("npm run kubectl -- get pods --all-namespaces")}
 
-  # Grow to five masters
+Grow to five masters:
   ${asStarted("npm run pulumi -- config set masterCount 5")}
   ${asStarted("npm run pulumi -- up")}
 
-  # The API stays available while m1 is off
+The API stays available while m1 is off:
   ${asStarted("npm run lab -- crash m1")}
   ${asStarted("npm run kubectl -- get nodes")}
   ${asStarted("npm run lab -- start m1")}
 
-  # Remove the cluster
+Remove the cluster:
   ${asStarted("npm run pulumi -- destroy")}
   ${asStarted("npm run lab -- down")}
 

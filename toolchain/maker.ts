@@ -212,7 +212,7 @@ function failure(piece: Piece, log: string, why: string): Error {
     return new Error(
         `${piece.name} ${piece.version} could not be made.\n  ${why}\n` +
             `  The full output is in ${log}\n` +
-            `  Fix the cause, then run: npm run toolchain -- ${piece.name}   (it continues where this stopped)`,
+            `  To continue where this stopped, fix the cause, then run: npm run toolchain -- ${piece.name}`,
     );
 }
 

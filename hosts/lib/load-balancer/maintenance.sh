@@ -56,5 +56,5 @@ load_balancer_serves() {
 
 # keepalived takes the address only after two good checks (components/hostFiles/keepalivedConfiguration.ts).
 wait_for_load_balancer() {
-  wait_until 180 "this load balancer leads to the API servers for 5 s (see 'journalctl -u kubeadm-ha-*')" steady 5 load_balancer_serves
+  wait_until 180 "this load balancer leads to the API servers for 5 s (see \"journalctl -u 'kubeadm-ha-*'\")" steady 5 load_balancer_serves
 }
