@@ -1,5 +1,6 @@
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { splitHostAndPort } from "../../config/schema/formats";
+import { isKnownAs } from "../../config/schema/nodeAddress";
 
 /**
  * Says which single failure would still stop an adopted cluster.
@@ -8,9 +9,7 @@ import { splitHostAndPort } from "../../config/schema/formats";
 export function availabilityWarnings(plan: ClusterPlan, endpointAddresses: string[]): string[] {
     const { masters, endpoint, loadBalancers } = plan;
     const targets = [splitHostAndPort(endpoint).host, ...endpointAddresses];
-    const behind = masters.filter(({ name, host, nodeIp = host }) =>
-        [name, host, nodeIp].some((one) => targets.includes(one)),
-    );
+    const behind = masters.filter((master) => targets.some((target) => isKnownAs(master, target)));
     const reasons = [
         masters.length < 3 && "It has fewer than three masters: add more.",
         loadBalancers.length === 0 &&

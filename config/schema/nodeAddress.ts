@@ -1,4 +1,5 @@
 import { isIP } from "node:net";
+import ipaddr from "ipaddr.js";
 import { byFamily } from "./families";
 
 interface Addressed {
@@ -20,4 +21,14 @@ export function nodeAddress({ host, nodeIp }: Addressed): string | undefined {
 /** Returns the addresses of a Node in all families, as far as the configuration contains them. */
 export function nodeAddresses(node: Addressed): string[] {
     return (node.nodeIp ?? nodeAddress(node))?.split(",") ?? [];
+}
+
+/** Whether this is the host's name, its `host` or one of its addresses, in any spelling. */
+export function isKnownAs(entry: Addressed & { name?: string }, name: string): boolean {
+    return [entry.name, entry.host, ...nodeAddresses(entry)].some((one) => one && canonical(one) === canonical(name));
+}
+
+/** The same text for all spellings of an address or a DNS name. */
+export function canonical(address: string): string {
+    return isIP(address) ? ipaddr.parse(address).toString() : address.toLowerCase();
 }

@@ -1,7 +1,7 @@
 import { isIP, isIPv4, isIPv6 } from "node:net";
-import type { CompleteClusterConfig } from "../schema/cluster";
+import type { CompleteClusterConfig, NodeConfig } from "../schema/cluster";
 import { bindPortOf, hostAndPortOf, splitHostAndPort } from "../schema/formats";
-import { nodeAddresses } from "../schema/nodeAddress";
+import { isKnownAs, nodeAddresses } from "../schema/nodeAddress";
 import type { Mistake } from "./configError";
 import { placedLoadBalancers, placedNodes } from "./nodePaths";
 
@@ -11,6 +11,12 @@ interface BalancedAddress {
     host: string;
     port: number;
 }
+
+/**
+ * How a node is recognized. Its address proves a mistake. Another of its names gives only a warning, because DNS may
+ * lead that elsewhere.
+ */
+type Recognition = "address" | "any name";
 
 /**
  * Returns the virtual IP address, or the address of the only load balancer. Undefined if there is none, or if there are
@@ -35,25 +41,29 @@ export function endpointMistakes(config: CompleteClusterConfig): Mistake[] {
                 path: "cluster.endpoint",
                 words: several
                     ? "is missing; set it to a name that leads to all load balancers, or set cluster.virtualIp"
-                    : "is missing; set it, or set cluster.loadBalancer to a host on which nginx is set up",
+                    : "is missing; set it, or set cluster.loadBalancer to a host on which nginx is set up, or cluster.virtualIp to an unused address that the masters share",
                 example: "api.example.com:6443",
                 comparedWith: ["cluster.loadBalancer", "cluster.loadBalancers", "cluster.virtualIp"],
             },
         ];
     }
-    return [...takenPort(config), ...disagreement(config)];
+    return conflicts(config, "address");
 }
 
 /** Warns about an endpoint that is valid but may be unintended. */
 export function endpointWarnings(config: CompleteClusterConfig): string[] {
-    if (!config.endpoint) {
-        return [];
+    const likely = conflicts(config, "any name").map(({ path, words }) => `${path}: ${words}`);
+    if (likely.length > 0 || !config.endpoint) {
+        return likely;
     }
     const { host, port } = splitHostAndPort(config.endpoint);
     const balanced = balancedAddress(config);
     // SSH may reach the load balancer over IPv6, and the nodes over IPv4.
     const mayBeSameHost = isIPv4(host) && isIPv6(balanced?.host ?? "");
-    if (balanced && isIP(host) && isIP(balanced.host) && host !== balanced.host && !mayBeSameHost) {
+    // Behind NAT, clients use the load balancer's public address, and the nodes its private one.
+    const forClients = config.clientAccess?.endpoint && splitHostAndPort(config.clientAccess.endpoint).host;
+    const isIntended = mayBeSameHost || forClients === balanced?.host;
+    if (balanced && isIP(host) && isIP(balanced.host) && !isBalancer(config, host) && !isIntended) {
         return [
             `cluster.endpoint: ${config.endpoint} is not the address of the load balancer, ${balanced.host}; this works only if it forwards to the load balancer`,
         ];
@@ -64,7 +74,7 @@ export function endpointWarnings(config: CompleteClusterConfig): string[] {
             `cluster.endpoint: if ${host} leads to cluster.virtualIp, its port must be ${first.balancer.port}, that of the load balancers on the masters`,
         ];
     }
-    const owner = nodeAt(config, host);
+    const owner = nodeAt(config, host, "any name");
     return owner && config.masters.length > 1
         ? [
               `cluster.endpoint: ${config.endpoint} is the address of ${owner.node.name}; if that host fails, the cluster is unreachable, even if other masters run`,
@@ -72,12 +82,16 @@ export function endpointWarnings(config: CompleteClusterConfig): string[] {
         : [];
 }
 
-function takenPort(config: CompleteClusterConfig): Mistake[] {
+function conflicts(config: CompleteClusterConfig, by: Recognition): Mistake[] {
+    return [...takenPort(config, by), ...disagreement(config, by)];
+}
+
+function takenPort(config: CompleteClusterConfig, by: Recognition): Mistake[] {
     return placedLoadBalancers(config)
         .filter(({ balancer }) => balancer.port === bindPortOf(config))
         .flatMap(({ path, balancer }) =>
             config.masters
-                .filter((master) => [master.host, ...nodeAddresses(master)].includes(balancer.host))
+                .filter((master) => isAt(master, balancer.host, by))
                 .map((master) => ({
                     path: balancer.master ? "cluster.virtualIp.port" : `${path}.port`,
                     words: `${balancer.port} on ${balancer.host} is used by the API server of master ${master.name}; set a different port or host for the load balancer, or kubeadm.bindPort for a new cluster`,
@@ -86,7 +100,7 @@ function takenPort(config: CompleteClusterConfig): Mistake[] {
         );
 }
 
-function disagreement(config: CompleteClusterConfig): Mistake[] {
+function disagreement(config: CompleteClusterConfig, by: Recognition): Mistake[] {
     const { endpoint } = config;
     const balanced = balancedAddress(config);
     if (!endpoint) {
@@ -94,8 +108,8 @@ function disagreement(config: CompleteClusterConfig): Mistake[] {
     }
     const { host, port } = splitHostAndPort(endpoint);
     const path = "cluster.endpoint";
-    if (balanced && host === balanced.host) {
-        return port === balanced.port
+    if (balanced && isBalancer(config, host)) {
+        return port === balanced.port || (by === "address" && host !== balanced.host)
             ? []
             : [
                   {
@@ -106,7 +120,7 @@ function disagreement(config: CompleteClusterConfig): Mistake[] {
                   },
               ];
     }
-    const owner = nodeAt(config, host);
+    const owner = nodeAt(config, host, by);
     if (!owner) {
         return [];
     }
@@ -135,8 +149,22 @@ function disagreement(config: CompleteClusterConfig): Mistake[] {
           ];
 }
 
-function nodeAt(config: CompleteClusterConfig, host: string) {
-    return placedNodes(config).find(({ node }) => [node.host, ...nodeAddresses(node)].includes(host));
+function nodeAt(config: CompleteClusterConfig, host: string, by: Recognition) {
+    return placedNodes(config).find(({ node }) => isAt(node, host, by));
+}
+
+function isAt(node: NodeConfig, host: string, by: Recognition): boolean {
+    return by === "address" ? [node.host, ...nodeAddresses(node)].includes(host) : isKnownAs(node, host);
+}
+
+/** Whether this is the virtual IP address, or else a name of the only load balancer or of the node on which it runs. */
+function isBalancer(config: CompleteClusterConfig, host: string): boolean {
+    if (config.virtualIp) {
+        return host === config.virtualIp.address;
+    }
+    const [{ balancer }] = placedLoadBalancers(config);
+    const node = nodeAt(config, balancer.host, "any name")?.node;
+    return isKnownAs(balancer, host) || (node !== undefined && isKnownAs(node, host));
 }
 
 /** host:port that every client of the API server uses. A valid configuration has one. */

@@ -1,8 +1,8 @@
-import { isIP, isIPv6 } from "node:net";
+import { isIPv6 } from "node:net";
 import ipaddr from "ipaddr.js";
 import type { CompleteClusterConfig } from "../schema/cluster";
 import { hasBothFamilies } from "../schema/families";
-import { nodeAddresses } from "../schema/nodeAddress";
+import { canonical, nodeAddresses } from "../schema/nodeAddress";
 import type { Mistake } from "./configError";
 import { placedHosts, placedLoadBalancers } from "./nodePaths";
 
@@ -123,7 +123,3 @@ const unreachable: Record<string, string | undefined> = {
     unspecified: "an unspecified",
     broadcast: "the broadcast",
 };
-
-function canonical(address: string): string {
-    return isIP(address) ? ipaddr.parse(address).toString() : address.toLowerCase();
-}
