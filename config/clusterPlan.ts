@@ -34,6 +34,7 @@ import { unknownFields } from "./validation/rejectedAtJoin";
 import { revokedWarnings } from "./validation/revoked";
 import { masked } from "./validation/secrets";
 import type { SshRoutes } from "./validation/sshConfig";
+import { taintWarnings } from "./validation/taints";
 import { check } from "./validation/validate";
 
 /** Configuration with all defaults and only the hosts in use. The components are built from it. */
@@ -95,6 +96,9 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string)
     const masters = inUse
         .filter(({ lost }) => !lost)
         .map((master) => ({ ...master, adopt: master.adopt && !config.adoption }));
+    const workers = config.workers
+        .filter(({ name, lost }) => !lost && !revoked.includes(name))
+        .map((worker) => withPool(config, worker));
     const { upgrade: upgradesContainerd, ...containerd } = config.containerd;
     const members = config.etcd.topology === "external" ? config.etcd.hosts : [];
     const loadBalancers = placedLoadBalancers({ ...config, masters: inUse }).map(({ balancer }) => balancer);
@@ -111,9 +115,7 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string)
         masters,
         unusedMasters: count === undefined ? [] : config.masters.slice(count),
         adopted: keepsOwnSettings({ ...config, masters }),
-        workers: config.workers
-            .filter(({ name, lost }) => !lost && !revoked.includes(name))
-            .map((worker) => withPool(config, worker)),
+        workers,
         etcdHosts: members.filter(({ lost }) => !lost),
         lost: [
             ...lostAmong(inUse, "master"),
@@ -128,6 +130,7 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string)
         endpoint: endpointOf(config) as string,
         warnings: [
             ...masterWarnings(masters.length, config.etcd),
+            ...taintWarnings({ ...config, masters, workers }),
             ...etcdWarnings(config),
             ...initWarnings(config, count),
             ...endpointWarnings(config),

@@ -1,6 +1,7 @@
 import type { z } from "zod";
 import { type CompleteClusterConfig, clusterConfig } from "../schema/cluster";
 import { exampleVersion } from "../schema/kubernetesVersions";
+import type { Mistake } from "./configError";
 import { type SettingPath, valueAt } from "./settingPath";
 
 type Tree = Record<PropertyKey, unknown>;
@@ -31,6 +32,11 @@ export function withStandIns(input: unknown, touched: (path: SettingPath) => voi
         }
     }
     return undefined;
+}
+
+/** Whether a mistake is about the placeholder of a name or an address, which the user has never written. */
+export function showsStandIn({ words, example }: Mistake): boolean {
+    return /\bstand-in\b/.test(`${words} ${example}`);
 }
 
 function placesOf(issue: z.core.$ZodIssue): SettingPath[] {

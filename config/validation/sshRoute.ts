@@ -69,7 +69,9 @@ export class SshConfigFile {
         return {
             ...{ host, port: Number(port), user, hostKeyAlias },
             // ssh prints these in one line, so a space can be in a path or between two.
-            knownHosts: paths(all("userknownhostsfile").flatMap((list) => list.split(/ (?=[/~])/))).find(exists),
+            knownHosts: paths(all("userknownhostsfile").flatMap((list) => list.split(/ (?=[/~])/))).find(
+                (file) => file !== "/dev/null" && exists(file),
+            ),
             identityFiles: paths(all("identityfile")).filter((file) => exists(file) || exists(`${file}.pub`)),
             identitiesOnly: all("identitiesonly")[0] === "yes",
             certificateFiles: paths(all("certificatefile")).filter(exists),

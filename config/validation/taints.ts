@@ -1,3 +1,4 @@
+import { wasAdopted } from "../schema/adoption";
 import type { CompleteClusterConfig } from "../schema/cluster";
 import type { Mistake } from "./configError";
 import { placedNodes, placedPools } from "./nodePaths";
@@ -18,4 +19,18 @@ export function taintMistakes(config: CompleteClusterConfig): Mistake[] {
                   ];
         }),
     );
+}
+
+/**
+ * Warns about a cluster in which no ordinary pod could run. Adopted masters may have other taints than the configured ones.
+ * @param config with only the nodes in use
+ */
+export function taintWarnings(config: CompleteClusterConfig): string[] {
+    // Without the setting, a master has kubeadm's taint.
+    const takesPods = config.masters.some(({ taints }) => taints?.every(({ effect }) => effect === "PreferNoSchedule"));
+    return takesPods || config.workers.length > 0 || wasAdopted(config)
+        ? []
+        : [
+              "cluster.workers: there is none, and all masters have taints, so pods without a toleration stay Pending; add a worker, or set 'taints: []' on the masters",
+          ];
 }

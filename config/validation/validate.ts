@@ -24,7 +24,7 @@ import { oidcMistakes } from "./oidc";
 import { outputMistakes } from "./outputs";
 import { packageMistakes } from "./packages";
 import { patchMistakes } from "./patches";
-import { withStandIns } from "./placeholders";
+import { showsStandIn, withStandIns } from "./placeholders";
 import { poolMistakes, withSshOfPools } from "./pools";
 import { withoutQuotes, withoutQuotesInComponents } from "./quotedValues";
 import { rejectedValues } from "./rejectedValues";
@@ -66,7 +66,8 @@ export function check(written: unknown, count: number | undefined): Checked {
     const unsure = new Set(told.map(({ path, meant }) => meant ?? path));
     const repaired = withStandIns(input, (path) => unsure.add(sayPath(root, path)));
     const found = repaired ? comparisons(completed(repaired), possible) : [];
-    return { mistakes: [...told, ...ofCount, ...found.filter((mistake) => !followsFrom(mistake, unsure))] };
+    const certain = found.filter((mistake) => !followsFrom(mistake, unsure) && !showsStandIn(mistake));
+    return { mistakes: [...told, ...ofCount, ...certain] };
 }
 
 function completed(config: CompleteClusterConfig): CompleteClusterConfig {

@@ -164,6 +164,14 @@ describe("logins as people have them", () => {
             assert.deepEqual(warnings, []);
         });
 
+        it("has no known hosts in /dev/null, so the refusal names the setting for them", () => {
+            const configFile = configOf("UserKnownHostsFile /dev/null");
+            assert.throws(
+                () => access({ ssh: { configFile }, masters }),
+                /masters\[0\].hostKey: is missing, and so is cluster.ssh.knownHosts/,
+            );
+        });
+
         it("gives nodes and the endpoint the resolved address, and leaves the alias in the configuration", () => {
             const configFile = configOf("Host front\nHostName 192.0.2.10");
             const config = smallCluster({ ssh: { configFile }, masters, loadBalancer: { host: "front" } });

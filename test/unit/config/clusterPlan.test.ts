@@ -69,6 +69,17 @@ describe("cluster configuration", () => {
             assert.deepEqual(warnings({ endpoint: "api.example.com:443" }), []);
         });
 
+        it("warns if there is no worker, and the taints of all masters keep pods away", () => {
+            const [m1, ...others] = smallCluster().masters;
+            const withFirst = (changes: object) =>
+                warnings({ workers: [], network: { cni: "none" }, masters: [{ ...m1, ...changes }, ...others] });
+            assert.match(withFirst({}).join(), /^cluster.workers: there is none, .*'taints: \[\]'/);
+            assert.equal(withFirst({ taints: [{ key: "a", effect: "NoExecute" }] }).length, 1);
+            assert.deepEqual(withFirst({ taints: [] }), []);
+            assert.deepEqual(withFirst({ taints: [{ key: "a", effect: "PreferNoSchedule" }] }), []);
+            assert.deepEqual(withFirst({ adopt: true }), []);
+        });
+
         it("warns if the bundle folder has the name of a different version", () => {
             const bundle = (folder: string) =>
                 warnings({ packages: { source: "bundle", url: `file:///media/kubeadm-ha/${folder}` } });

@@ -52,6 +52,25 @@ describe("configuration errors", () => {
         }
     });
 
+    it("do not show the placeholder of a missing name or address", () => {
+        const [m1, ...others] = smallCluster().masters;
+        const onMasters = { loadBalancer: undefined, virtualIp: { address: "192.0.2.100" } };
+        for (const [missing, changes] of [
+            ["host", onMasters],
+            ["name", { endpoint: `${m1.host}:6443` }],
+            ["name", { loadBalancer: { host: m1.host } }],
+        ] as const) {
+            const cluster = smallCluster({ ...changes, masters: [{ ...m1, [missing]: undefined }, ...others] });
+            const paths = errorOf({ title: missing, cluster }).mistakes.map(({ path }) => path);
+            assert.deepEqual(paths, [`cluster.masters[0].${missing}`]);
+        }
+    });
+
+    it("name each setting that gives the cluster an endpoint", () => {
+        const { message } = errorOf({ title: "no endpoint", cluster: smallCluster({ loadBalancer: undefined }) });
+        assert.match(message, /cluster.endpoint: is missing.*cluster.loadBalancer .*cluster.virtualIp /);
+    });
+
     it("are reported for settings that are Pulumi outputs", () => {
         const cluster = smallCluster({
             endpoint: output("x:1") as never,
