@@ -24,7 +24,7 @@ import { hideFields } from "../pulumi/hideFields";
 import { allowLateHandlers } from "../pulumi/lateRejections";
 import { isMocked, withMockOutputs } from "../pulumi/mocks";
 import { correctSdkFrames } from "../pulumi/sdkFrames";
-import { type KubeadmClusterArgs, readInputs } from "./clusterInputs";
+import { factsForPlan, type KubeadmClusterArgs, readInputs } from "./clusterInputs";
 import { endRun, recordedOutputs, runningVersion, watchCertificates } from "./clusterOutputs";
 import { type DeletionGuardArgs, guardDeletion } from "./deletionGuard";
 import { FirstMaster } from "./firstMaster";
@@ -101,7 +101,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         silenceClosedChannel();
         const inputs = readInputs(name, args);
         const resources: pulumi.Resource[] = [];
-        super(clusterType, name, {}, withTransformations(opts, resources, inputs.recovery));
+        super(clusterType, name, factsForPlan(inputs), withTransformations(opts, resources, inputs.recovery));
         const { plan } = inputs;
         const child = { parent: this };
         for (const warning of inputs.warnings) {

@@ -13,6 +13,7 @@ import { authenticating } from "../hostFiles/authentication";
 import { refusingRevokedNodes } from "../hostFiles/revocation";
 import { requireEtcdClientKey } from "../pki/etcdClient";
 import type { RecoveredValues } from "../pki/recovered";
+import { unknownText } from "../ssh/projectFiles";
 import { SshAccess } from "../ssh/sshAccess";
 import type { AppliedConfig } from "./clusterRecord";
 import { Recovery } from "./recovery";
@@ -50,6 +51,14 @@ export interface ClusterInputs extends Pick<KubeadmClusterArgs, "unknown" | "etc
     /** Those of the charts in `addons`, by name. */
     values: Map<string, Tree>;
     warnings: string[];
+}
+
+/**
+ * The inputs of the cluster's component, which tell `check-plan` what no step shows. Only a preview has any, so the state
+ * has none. The value is unknown, because a saved plan then allows a run without it.
+ */
+export function factsForPlan({ access }: ClusterInputs): pulumi.Inputs {
+    return access.lacksFiles ? { missingLogin: unknownText } : {};
 }
 
 /** Registers nothing. @throws ConfigError */

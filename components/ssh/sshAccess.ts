@@ -64,6 +64,11 @@ export class SshAccess {
         this.report();
     }
 
+    /** Whether this preview goes on without a key file or `known_hosts`. */
+    get lacksFiles(): boolean {
+        return this.files.mistakes().length > 0;
+    }
+
     /** Connection to a host of the plan, by its name. */
     connection(name: string): Connection {
         return this.connections.get(name) as Connection;
