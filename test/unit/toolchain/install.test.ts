@@ -15,7 +15,9 @@ describe("installation of the npm packages", () => {
                 mkdirSync(dirname(path), { recursive: true });
                 symlinkSync(process.execPath, path);
             }
-            cpSync(join(projectFolder, "toolchain/install.mjs"), join(folder, "toolchain/install.mjs"));
+            for (const script of ["toolchain/install.mjs", "toolchain/lineEnds.mjs"]) {
+                cpSync(join(projectFolder, script), join(folder, script));
+            }
             writeFileSync(join(folder, "package-lock.json"), "{}");
             // npm-ci(1): it removes node_modules before it installs.
             writeFileSync(join(folder, "npm"), "#!/bin/sh\nrm node_modules/.bin/*\n", { mode: 0o755 });
