@@ -7,13 +7,15 @@ import { type Project, projectName } from "./project";
 export class Backend {
     readonly url: string;
     readonly needsPassphrase: boolean;
+    readonly secretsProvider?: string;
+    private readonly user: string;
     private readonly hasStack: boolean;
     private readonly flag: string;
 
     /** @throws Error that says what to do if the stack could not be created, or if it is that of another cluster */
     constructor(
         private readonly environment: NodeJS.ProcessEnv,
-        stack: string,
+        private readonly stack: string,
         private readonly project: Project,
     ) {
         this.flag = `--stack=${stack}`;
@@ -24,7 +26,8 @@ export class Backend {
             );
         }
         const { secretsprovider, encryptionsalt } = project.stackSettings;
-        this.url = JSON.parse(stdout).url;
+        ({ url: this.url, user: this.user } = JSON.parse(stdout));
+        this.secretsProvider = secretsprovider as string | undefined;
         const hasOwnKeys = /^https?:/.test(this.url) || (secretsprovider ?? "passphrase") !== "passphrase";
         this.needsPassphrase = Boolean(encryptionsalt) || !hasOwnKeys;
         const passphrase = environment.PULUMI_CONFIG_PASSPHRASE ?? environment.PULUMI_CONFIG_PASSPHRASE_FILE;
@@ -46,6 +49,16 @@ export class Backend {
                 `The backend has a stack ${stack} already, perhaps of a cluster in another folder. Name a new stack with --stack.`,
             );
         }
+    }
+
+    /** A name that means the same stack on every machine. Each has its own default organization. */
+    fullStackName(): string {
+        if (!/^https?:/.test(this.url) || this.stack.includes("/")) {
+            return this.stack;
+        }
+        // Without a default, Pulumi prints a sentence, and uses the user's own organization.
+        const organization = /^\S+$/.exec(this.pulumi(["org", "get-default"]).trim())?.[0] ?? this.user;
+        return `${organization}/${projectName}/${this.stack}`;
     }
 
     /** The secrets for logins, if the stack exists. */

@@ -1,8 +1,9 @@
 import { existsSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import type { Backend } from "./backend";
+import { isSecret, type StackAccess, variablesFor } from "./ciVariables";
 import { type Files, textOf } from "./project";
-import { type CiSystem, isSecret, workflowText } from "./workflow";
+import { type CiSystem, workflowText } from "./workflow";
 
 export interface CiSetUp {
     /** None if the workflow exists. */
@@ -12,7 +13,11 @@ export interface CiSetUp {
 }
 
 /** Plans the workflow that previews a stack of the project in the current folder. */
-export function ciSetUp(system: CiSystem, stack: string, backend: Pick<Backend, "url" | "needsPassphrase">): CiSetUp {
+export function ciSetUp(
+    system: CiSystem,
+    stack: string,
+    backend: StackAccess & Pick<Backend, "fullStackName">,
+): CiSetUp {
     const root = repositoryAbove(resolve()) ?? resolve();
     const name = `preview-${stack.replace(/[^\w-]/g, "-")}`;
     const inRoot = (path: string): string => relative(".", join(root, path));
@@ -26,14 +31,15 @@ export function ciSetUp(system: CiSystem, stack: string, backend: Pick<Backend, 
     const source = packageSource();
     const variables = variablesFor(backend);
     const isFromGit = source.startsWith("git");
-    const text = workflowText(system, { stack, name, folder: relative(root, "."), isFromGit, variables });
+    const folder = relative(root, ".");
+    const text = workflowText(system, { stack: backend.fullStackName(), name, folder, isFromGit, variables });
     const file = inRoot(path);
     const present = textOf(file);
     const needed = variables.map((variable) => `the ${isSecret(variable) ? "secret" : "variable"} ${variable}`);
     const advice = [
         present !== undefined && `${file} exists, and stays as it is. To get a new one, delete it first.`,
         needsInclude && !pipeline.includes(path) && `Add this to .gitlab-ci.yml: include: [{ local: ${path} }]`,
-        `In the settings of your repository, give ${file} ${needed.join(" and ")} (docs/ci.md).`,
+        `In the settings of your repository, give ${file} ${new Intl.ListFormat("en-GB").format(needed)} (docs/ci.md).`,
         backend.url.startsWith("file:") &&
             `Warning: the state is in a folder of this machine (${backend.url}). CI needs a backend that it can reach, such as S3 or Pulumi Cloud.`,
         isOutside(source, root) &&
@@ -43,14 +49,6 @@ export function ciSetUp(system: CiSystem, stack: string, backend: Pick<Backend, 
         files: new Map(present === undefined ? [[file, text]] : []),
         advice: advice.filter((line) => line !== false),
     };
-}
-
-function variablesFor({ url, needsPassphrase }: Pick<Backend, "url" | "needsPassphrase">): string[] {
-    return [
-        ...(/^https:\/\/(app|api)\.pulumi\.com(\/|$)/.test(url) ? [] : ["PULUMI_BACKEND_URL"]),
-        ...(/^https?:/.test(url) ? ["PULUMI_ACCESS_TOKEN"] : []),
-        ...(needsPassphrase ? ["PULUMI_CONFIG_PASSPHRASE"] : []),
-    ];
 }
 
 /** Where `npm ci` gets the package; empty in a clone. The lock file has one form for all kinds of Git URLs. */

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Document, parseDocument, type YAMLMap, type YAMLSeq } from "yaml";
+import { isSecret } from "./ciVariables";
 
 export type CiSystem = "github" | "gitlab";
 
@@ -56,8 +57,4 @@ function fitGitlab(workflow: Document, { name, folder }: WorkflowFacts): void {
         const script = workflow.getIn([name, "before_script"]) as YAMLSeq;
         script.items.unshift(`cd './${folder.replaceAll("'", "'\\''")}'`);
     }
-}
-
-export function isSecret(variable: string): boolean {
-    return variable !== "PULUMI_BACKEND_URL";
 }

@@ -24,7 +24,7 @@ jobs:
           node-version: 22.24.0
           cache: npm
       # Without a command, this only installs the CLI.
-      - uses: pulumi/actions@v6
+      - uses: pulumi/actions@v7
         with:
           pulumi-version: 3.279.0
       - run: npm ci --ignore-scripts # from a Git URL: npm ci --allow-git=root

@@ -1,14 +1,19 @@
 import { strict as assert } from "node:assert";
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse } from "yaml";
+import { Backend } from "../../../cli/init/backend";
 import { ciSetUp } from "../../../cli/init/ci";
-import { writeAll } from "../../../cli/init/project";
+import { type Project, writeAll } from "../../../cli/init/project";
+import { projectFolder } from "../../../toolchain/projectState";
 
 describe("init --ci", () => {
     const start = process.cwd();
-    const s3 = { url: "s3://state", needsPassphrase: true };
+    const s3: Pick<Backend, "url" | "needsPassphrase" | "secretsProvider"> = {
+        url: "s3://state",
+        needsPassphrase: true,
+    };
     let root: string;
     beforeEach(() => {
         root = mkdtempSync(join(tmpdir(), "init-ci-"));
@@ -24,7 +29,7 @@ describe("init --ci", () => {
         writeFileSync("package-lock.json", JSON.stringify({ packages: { "node_modules/kubeadm-ha": { resolved } } }));
 
     function setUp(system, stack = "prod", backend = s3) {
-        const { files, advice } = ciSetUp(system, stack, backend);
+        const { files, advice } = ciSetUp(system, stack, { fullStackName: () => stack, ...backend });
         const [[file, text] = []] = files;
         return { files, file, text, advice: advice.join("\n") };
     }
@@ -48,6 +53,22 @@ describe("init --ci", () => {
             assert.deepEqual(variables(setUp(system, "prod", cloud)), ["PULUMI_ACCESS_TOKEN"]);
         });
 
+        it(`${system}: asks for the credentials of the bucket and of the key service`, () => {
+            const aws = ["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"];
+            for (const [url, secretsProvider, wanted] of [
+                ["s3://state", undefined, [...aws, "AWS_REGION"]],
+                ["s3://state?region=eu-west-1", "awskms://alias/a?region=eu-west-1", aws],
+                ["gs://state", "passphrase", ["GOOGLE_CREDENTIALS"]],
+                ["azblob://state", undefined, ["AZURE_STORAGE_ACCOUNT", "AZURE_STORAGE_KEY"]],
+                ["https://app.pulumi.com/acme", "hashivault://a", ["VAULT_ADDR", "VAULT_TOKEN"]],
+            ] as const) {
+                const { text, advice } = setUp(system, "prod", { url, secretsProvider, needsPassphrase: false });
+                for (const said of [text, advice]) {
+                    assert.deepEqual([...new Set(said.match(/(AWS|GOOGLE|AZURE|VAULT)_\w+/g))], wanted);
+                }
+            }
+        });
+
         it(`${system}: keeps a workflow that exists`, () => {
             const { files, file, text } = setUp(system);
             writeAll(files, () => {});
@@ -56,6 +77,42 @@ describe("init --ci", () => {
             assert.match(setUp(system).advice, /exists, and stays as it is/);
         });
     }
+
+    it("takes keys from GitHub's secrets, and the region from its variables", () => {
+        assert.match(setUp("github").text, /AWS_SECRET_ACCESS_KEY: \$\{\{ secrets\.AWS_SECRET_ACCESS_KEY \}\}/);
+        assert.match(setUp("github").text, /AWS_REGION: \$\{\{ vars\.AWS_REGION \}\}/);
+    });
+
+    it("names the organization on Pulumi Cloud, because CI can have another default", () => {
+        // The answers are those of pulumi/pulumi 3.279.0, pkg/cmd/pulumi: whoami/whoami.go and org/org.go.
+        const cli = `case $1 in whoami) echo '{"user":"ann","url":"'$URL'"}' ;; org) echo "$ORG" ;; *) echo '[]' ;; esac`;
+        writeFileSync("pulumi", `#!/bin/sh\n${cli}\n`, { mode: 0o755 });
+        for (const [URL, ORG, stack, wanted] of [
+            ["https://app.pulumi.com/ann", "acme", "prod", "acme/kubeadm-ha/prod"],
+            ["https://app.pulumi.com/ann", "No Default Org Specified", "prod", "ann/kubeadm-ha/prod"],
+            ["https://app.pulumi.com/ann", "acme", "other/prod", "other/prod"],
+            ["s3://state", "", "prod", "prod"],
+        ]) {
+            const backend = new Backend({ PATH: root, PULUMI_CONFIG_PASSPHRASE: "", URL, ORG }, stack, {
+                stackSettings: {},
+            } as Project);
+            const [[file, text]] = ciSetUp("github", stack, backend).files;
+            assert.deepEqual(text.match(/(?<=--stack )\S+/g), [wanted, wanted]);
+            assert.equal(file, `.github/workflows/preview-${stack.replace("/", "-")}.yml`);
+        }
+    });
+
+    it("uses no action that needs Node.js 20, which GitHub has retired", () => {
+        // The first versions whose action.yml has `using: node24`.
+        const first = { "actions/checkout": 5, "actions/setup-node": 5, "pulumi/actions": 7 };
+        const folder = join(projectFolder, "examples", "ci");
+        const examples = readdirSync(folder).map((file) => readFileSync(join(folder, file), "utf8"));
+        const used = [...examples.join("").matchAll(/uses: (\S+)@v(\d+)/g)];
+        assert.deepEqual([...new Set(used.map(([, action]) => action))].sort(), Object.keys(first));
+        for (const [line, action, version] of used) {
+            assert.ok(Number(version) >= first[action], line);
+        }
+    });
 
     it("writes to the top of the repository for a project in a folder of it", () => {
         mkdirSync("our infra");
