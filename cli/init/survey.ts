@@ -11,6 +11,7 @@ import { splitSecrets } from "./carriedSecrets";
 import { carriedSettings } from "./carriedSettings";
 import { configurationOf, type Host, namesIn } from "./configuration";
 import { Logins } from "./logins";
+import { natWarnings } from "./natWarnings";
 import { hasEndpoint, type Request, withPort } from "./request";
 import { adoptionOf, parseCluster } from "./runningCluster";
 import { Trust } from "./trust";
@@ -46,7 +47,7 @@ export class Survey {
         const { logins } = await this.loginsOf(whole);
         const given = configurationOf(whole.hosts, { runner: logins.runner(), ...whole.settings }, whole.otherNodes);
         const config = adopts ? await this.withRunningSettings(given, logins) : given;
-        for (const warning of planCluster(config).warnings) {
+        for (const warning of [...planCluster(config).warnings, ...natWarnings(whole.hosts, config)]) {
             this.user.say(`warning: ${warning}`);
         }
         return config;

@@ -1,6 +1,7 @@
 import { strict as assert } from "node:assert";
 import { parse } from "yaml";
 import { configurationOf, type Host, namesIn } from "../../../cli/init/configuration";
+import { natWarnings } from "../../../cli/init/natWarnings";
 import { type InitOptions, requestOf } from "../../../cli/init/request";
 import { withCluster } from "../../../cli/init/stackFile";
 import { parseTarget } from "../../../cli/init/target";
@@ -74,6 +75,18 @@ describe("the configuration that init writes", () => {
             { name: "c", host: "203.0.113.1", nodeIp: "192.0.2.3", ssh: { port: 2201 } },
             { name: "d", host: "203.0.113.1", nodeIp: "192.0.2.4", ssh: { port: 2202 } },
         ]);
+    });
+
+    it("comes with a warning if the nodes would use the public address of a load balancer behind NAT", () => {
+        const warnings = (options: Partial<InitOptions>): string => {
+            const { config, hosts } = written({ master: ["a"], loadBalancer: ["203.0.113.1"], ...options });
+            return natWarnings(hosts, config).join();
+        };
+        const advice = /'endpoint: 192.0.2.2:6443' and 'clientAccess: \{ endpoint: "203.0.113.1:6443" \}'/;
+        assert.match(warnings({}), advice);
+        assert.equal(warnings({ loadBalancer: ["192.0.2.2"] }), "");
+        assert.equal(warnings({ loadBalancer: ["lb.example.com"] }), "");
+        assert.equal(warnings({ endpoint: "api.example.com" }), "");
     });
 
     it("has the hosts' own names if they are valid and distinct", () => {
