@@ -72,6 +72,10 @@ if ! attempt_finished; then
   say "initializes the cluster (kubeadm init)"
   register_promptly run kubeadm init --config /run/kubeadm-ha/init.yaml --skip-token-print --ignore-preflight-errors "$etcd_folder_check" \
     || die "kubeadm init ended with status $?"
+  # Older versions of kubeadm init have stored this host's resolvConf for all nodes. The phase alone does not.
+  # Source: https://github.com/kubernetes/kubeadm/issues/3327
+  run kubeadm init phase upload-config kubelet --config /run/kubeadm-ha/init.yaml \
+    || die "kubeadm could not store kubelet's settings in the cluster" "run 'pulumi up' again"
   mark_attempt finished
 fi
 wait_until 120 "the API server of this host answers /readyz" api_server_ready

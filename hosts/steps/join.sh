@@ -11,6 +11,7 @@ set -euo pipefail
 . "$STEP_LIB/node/kubeconfigs.sh"
 . "$STEP_LIB/node/kubectl.sh"
 . "$STEP_LIB/node/node.sh"
+. "$STEP_LIB/node/patches.sh"
 . /etc/kubeadm-ha/host.conf
 . "$STEP_LIB/maintenance/markers.sh"
 if [ "$ROLE" != worker ]; then
@@ -63,6 +64,20 @@ refuse_cloned_machine() {
 kubelet_runs_elsewhere() {
   local address=${1%% *}
   [[ -n $address && " $(hostname -I) " != *" $address "* ]] && timeout 3 bash -c ": </dev/tcp/$address/10250" 2>>"$STEP_LOG"
+}
+
+# kubelet starts no pod without the file that resolvConf names. A patch or an argument may replace the cluster's setting.
+# Source: kubelet's getDNSConfig (pkg/kubelet/network/dns/dns.go)
+refuse_missing_resolv_conf() {
+  local file advice="create the file, or correct kubeadm.kubeletConfiguration.resolvConf"
+  ! grep -rqsE 'resolvConf|resolv-conf' "$patches" /etc/kubeadm-ha/join.yaml /etc/default/kubelet /etc/sysconfig/kubelet || return 0
+  file=$(kubectl --kubeconfig "$discovery" --request-timeout=10s --namespace kube-system get configmap kubelet-config \
+    --output 'jsonpath={.data.kubelet}' 2>>"$STEP_LOG" | sed -n 's|^resolvConf: /|/|p') || return 0 # kubeadm reports that
+  if [ "$file" != "${RESOLV_CONF:-}" ]; then
+    advice="create the file, or let each node choose its own: remove the line resolvConf with 'kubectl --namespace kube-system edit configmap kubelet-config'"
+  fi
+  [ -z "$file" ] || [ -e "$file" ] \
+    || die "$file is missing on this host, but the cluster's kubelet settings name it as resolvConf, so no pod would start" "$advice; then run 'pulumi up' again"
 }
 
 node_listed() { kubectl --kubeconfig "$discovery" --request-timeout=10s get node "$NODE_NAME" >/dev/null 2>&1; }
@@ -131,6 +146,7 @@ if ! attempt_finished; then
   receive_file # the node's identity
   wait_for_api_server "$discovery"
   refuse_taken_name
+  refuse_missing_resolv_conf
   if [ "$ROLE" = master ]; then
     receive_file # the administrator's kubeconfig
     refuse_cloned_machine

@@ -4,6 +4,7 @@
 #   nodes/HOST            "master|worker VERSION"
 #   cordons/HOST
 #   version               the version in the ConfigMap kubeadm-config
+#   resolv-conf           resolvConf in the ConfigMap kubelet-config, without its first slash
 #   services/HOST.NAME    a running service, with its process id
 #   enabled/HOST.NAME
 #   registered/HOST       its kubelet has created the Node since it started

@@ -80,6 +80,13 @@ join_etcd() {
 # Source: kubeadm, app/phases/markcontrolplane
 mark_control_plane() { sed -i s/^worker/master/ "$cluster/nodes/$HOST" || refuse "there is no Node"; }
 
+# Before 1.37.1, the phase kubelet-start changes the settings that a later phase of the same process uploads.
+# Source: kubeadm 1.36.3, app/phases/kubelet/config.go (WriteConfigToDisk) and app/componentconfigs/kubelet_unix.go
+upload_config_of_init() {
+  echo "$version" >"$cluster/version"
+  if [[ $version == 1.36.3 ]] && is_active "$HOST" systemd-resolved; then echo run/systemd/resolve/resolv.conf >"$cluster/resolv-conf"; fi
+}
+
 # run_phase COMMAND PHASE: phases that are not named change nothing that is simulated.
 run_phase() {
   case "$1 $2 $ROLE ${ETCD:-}" in
@@ -88,7 +95,7 @@ run_phase() {
     'init kubeconfig '*) write_kubeconfigs admin kubelet controller-manager scheduler ;;
     'init etcd master stacked') write_etcd ;;
     'init control-plane '*) write_control_plane ;;
-    'init upload-config '*) echo "$version" >"$cluster/version" ;;
+    'init upload-config '*) upload_config_of_init ;;
     'init mark-control-plane '* | 'join control-plane-join master '*) mark_control_plane ;;
     'join preflight '*) preflight && need_api ;;
     'join control-plane-prepare master '*) write_certificates && write_kubeconfigs admin controller-manager scheduler && write_control_plane ;;
@@ -132,6 +139,7 @@ case $* in
   'init phase certs '*) [[ $configuration =~ certificatesDir:\ ([^[:space:]]+) ]] && issue "${4/-//}" "${BASH_REMATCH[1]}" ;;
   'certs renew all '*) write_certificates ;;
   'init phase upload-config all '* | 'upgrade apply '*) need_writes && echo "$version" >"$cluster/version" ;;
+  'init phase upload-config kubelet '*) need_writes && rm -f "$cluster/resolv-conf" ;;
   'upgrade node '*) need_api && answer kubelet-settings >"$kubelet/config.yaml" ;;
   *) unknown ;;
 esac

@@ -95,6 +95,10 @@ case "${words[*]}" in
     . "$SANDBOX/standIns/etcd.sh" "${@:2}"
     ;;
   'get configmap kubeadm-config') version=$(<"$cluster/version") reply cluster-configuration ;;
+  'get configmap kubelet-config')
+    answer kubelet-settings
+    if [ -e "$cluster/resolv-conf" ]; then echo "resolvConf: $HOST_ROOT/$(<"$cluster/resolv-conf")"; fi
+    ;;
   'get configmap/kubeadm-config '*) version=$(<"$cluster/version") reply objects ;;
   'get clusterrolebinding kubeadm-ha:administrators') [ ! -e "$cluster/administrators" ] || cat "$cluster/administrators" ;;
   apply) grep -om 1 'kubeadm-ha:administrators-[0-9]*' "$file" >"$cluster/administrators" ;;
