@@ -10,6 +10,7 @@ import type {
     NodeConfig,
 } from "./schema/cluster";
 import type { EncryptionConfig } from "./schema/encryption";
+import type { TextOrFile } from "./schema/textOrFile";
 import { auditWarnings } from "./validation/audit";
 import { validityWarnings } from "./validation/certificateValidity";
 import { ConfigError } from "./validation/configError";
@@ -45,6 +46,8 @@ export interface ClusterPlan extends Omit<CompleteClusterConfig, "containerd" | 
     containerd: Record<string, unknown>;
     /** Whether containerd 1.x on a host is upgraded. */
     upgradesContainerd: boolean;
+    /** CAs by the host and port of their registry. */
+    registryCas: Record<string, TextOrFile>;
     /** Hosts on which nginx is set up, also if the configuration has a single one. */
     loadBalancers: LoadBalancerConfig[];
     /** Load balancers that are marked lost. */
@@ -99,7 +102,7 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string)
     const workers = config.workers
         .filter(({ name, lost }) => !lost && !revoked.includes(name))
         .map((worker) => withPool(config, worker));
-    const { upgrade: upgradesContainerd, ...containerd } = config.containerd;
+    const { upgrade: upgradesContainerd, registryCas = {}, ...containerd } = config.containerd;
     const members = config.etcd.topology === "external" ? config.etcd.hosts : [];
     const loadBalancers = placedLoadBalancers({ ...config, masters: inUse }).map(({ balancer }) => balancer);
     const restricted = withNodeRestriction(config);
@@ -112,6 +115,7 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string)
         lostLoadBalancers: loadBalancers.filter(({ lost }) => lost),
         containerd,
         upgradesContainerd,
+        registryCas,
         masters,
         unusedMasters: count === undefined ? [] : config.masters.slice(count),
         adopted: keepsOwnSettings({ ...config, masters }),

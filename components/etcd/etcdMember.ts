@@ -8,6 +8,7 @@ import { lostMembers, memberEndpoint } from "../hostFiles/etcdEndpoints";
 import { etcdMemberSettings, proxySettings } from "../hostFiles/hostSettings";
 import { withGeneration } from "../hostFiles/maintenanceSettings";
 import { packagesDigest } from "../hostFiles/packagesDigest";
+import { registryCasDigest } from "../hostFiles/registryCas";
 import { shortDigest } from "../hostFiles/shortDigest";
 import { byName } from "../nodes/byName";
 import type { ClusterContext } from "../nodes/clusterContext";
@@ -86,6 +87,7 @@ export class EtcdMember extends pulumi.ComponentResource {
                 // Nothing reads these files. A change makes the step run.
                 ...(plan.proxy ? [configuration("proxy", shortDigest(JSON.stringify(proxySettings(plan))))] : []),
                 configuration("packages", [plan.kubernetesVersion, ...packagesDigest(plan)].join(" ")),
+                registryCasDigest(plan),
             ]);
         return this.host.step("maintain-etcd", pulumi.secret(files), {
             parent: this,

@@ -6,6 +6,7 @@ import { hasBothFamilies } from "../../config/schema/families";
 import { bindPortOf, splitHostAndPort } from "../../config/schema/formats";
 import { nodeAddress } from "../../config/schema/nodeAddress";
 import type { DeliveredFile } from "./delivery";
+import { registryCaSettings } from "./registryCas";
 import { systemSettings } from "./systemSettings";
 
 /**
@@ -116,6 +117,7 @@ function nodeSettings(plan: ClusterPlan, ignoredOnHost: string[] = []): Record<s
         CONTAINERD_UPGRADE: upgradesContainerd ? "yes" : "no",
         // Empty: kubeadm's default, registry.k8s.io.
         IMAGE_REPOSITORY: kubeadm.clusterConfiguration.imageRepository ?? "",
+        ...registryCaSettings(plan),
     };
     if (packages.source === "bundle") {
         return { ...common, BUNDLE_URL: packages.url, BUNDLE_SHA256: packages.sha256 ?? "" };

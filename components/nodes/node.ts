@@ -11,6 +11,7 @@ import { maintain } from "../hostFiles/maintainCommand";
 import { withGeneration } from "../hostFiles/maintenanceSettings";
 import { packagesDigest } from "../hostFiles/packagesDigest";
 import { patchFiles } from "../hostFiles/patches";
+import { registryCasDigest } from "../hostFiles/registryCas";
 import { shortDigest } from "../hostFiles/shortDigest";
 import { formerIdentity } from "../pulumi/nodeTypes";
 import { type Kind, resourceName } from "../pulumi/resourceNames";
@@ -172,6 +173,7 @@ export abstract class ClusterNode extends NodeComponent {
                 cluster,
                 upgrade,
                 certificatesUntilFile(until),
+                registryCasDigest(plan),
                 ...serving,
                 ...more,
             ]);

@@ -1,4 +1,5 @@
 import { X509Certificate } from "node:crypto";
+import type { FileText } from "./decode";
 import { FileError } from "./fileError";
 import { readText } from "./readText";
 
@@ -8,17 +9,24 @@ import { readText } from "./readText";
  * @throws FileError
  */
 export function readCertificates(path: string): string {
-    const { text } = readText(path);
+    return certificatesIn(readText(path));
+}
+
+/**
+ * Does the same for a text.
+ * @throws FileError
+ */
+export function certificatesIn({ text, source }: FileText): string {
     if (text.includes("PRIVATE KEY")) {
-        throw new FileError(`"${path}" contains a private key; leave only certificates in it`);
+        throw new FileError(`${source} contains a private key; leave only certificates in it`);
     }
     const blocks = text
         .split(/(?=-----BEGIN CERTIFICATE-----)/)
         .filter((part) => part.startsWith("-----BEGIN CERTIFICATE-"));
     if (blocks.length === 0) {
-        throw new FileError(`"${path}" contains no certificate in PEM format`);
+        throw new FileError(`${source} contains no certificate in PEM format`);
     }
-    return blocks.map((block, index) => normalized(block, `certificate ${index + 1} of "${path}"`)).join("");
+    return blocks.map((block, index) => normalized(block, `certificate ${index + 1} of ${source}`)).join("");
 }
 
 function normalized(pem: string, which: string): string {

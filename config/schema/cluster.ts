@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { addon } from "./addons";
 import { adoptionField } from "./adoption";
+import { containerd } from "./containerd";
 import { encryption } from "./encryption";
 import { etcd } from "./etcd";
 import { externalCa } from "./externalCa";
@@ -190,15 +191,6 @@ const clientAccess = z.strictObject({
     proxyUrl: url(["socks5", "http", "https"], "socks5://127.0.0.1:1080")
         .optional()
         .describe("Proxy, such as that of `ssh -D`."),
-});
-
-const containerd = z.looseObject({
-    upgrade: z
-        .boolean()
-        .default(false)
-        .describe(
-            "Upgrades containerd 1.x on hosts, one drained node at a time. By default, such hosts are refused. Not a setting of config.toml.",
-        ),
 });
 
 /** Schema of the setting `kubeadm-ha:cluster` in a stack file. */

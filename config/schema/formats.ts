@@ -105,6 +105,14 @@ export const hostAndPort = form({
     example: "api.example.com:6443",
 });
 
+/** What stands before the first "/" in the name of an image. */
+export const registryHost = form({
+    pattern: /^(\[[0-9a-fA-F:]+\]|[-0-9A-Za-z.]+)(:[1-9][0-9]{0,4})?$/,
+    accepts: (value) => hostAndPort.safeParse(/:\d+$/.test(value) ? value : `${value}:443`).success,
+    words: () => "is not a registry as in the name of an image: HOST or HOST:PORT, without https:// and without a path",
+    example: "registry.example.com:5000",
+});
+
 /** Kubernetes version that this program supports: 1.x.y or 1.x.y-rc.z. A v before it, as kubectl prints it, is dropped. */
 export const kubernetesVersion = form({
     pattern: /^v?1\.(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)(-rc\.(0|[1-9][0-9]*))?$/,

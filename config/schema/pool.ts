@@ -15,6 +15,9 @@ export type Taint = z.output<typeof taint>;
 
 export const labels = z.record(labelKey, labelValue).meta({ examples: [{ "example.com/disk": "ssd" }] });
 
+const onlyOfCluster = (name: string): z.ZodOptional<z.ZodNever> =>
+    z.never({ error: `cannot be set here: use cluster.containerd.${name}` }).optional();
+
 /** Settings that several workers share. They override the cluster's, and a worker's own override them. */
 export const pool = z.strictObject({
     labels: labels.optional().describe("Labels of the Nodes."),
@@ -23,7 +26,7 @@ export const pool = z.strictObject({
     kubeletConfiguration: kubeletConfigurationOfPool.optional().describe("Fields of KubeletConfiguration."),
     kubeletExtraArgs: argumentsOf.describe("Arguments of kubelet."),
     containerd: z
-        .looseObject({ upgrade: z.never({ error: "cannot be set here: use cluster.containerd.upgrade" }).optional() })
+        .looseObject({ upgrade: onlyOfCluster("upgrade"), registryCas: onlyOfCluster("registryCas") })
         .optional()
         .describe("Settings of containerd, as in its config.toml (version 3)."),
 });

@@ -27,6 +27,7 @@ import { patchMistakes } from "./patches";
 import { showsStandIn, withStandIns } from "./placeholders";
 import { poolMistakes, withSshOfPools } from "./pools";
 import { withoutQuotes, withoutQuotesInComponents } from "./quotedValues";
+import { registryCaMistakes } from "./registryCas";
 import { rejectedValues } from "./rejectedValues";
 import { removedSettings } from "./removedSettings";
 import { withoutRepeats } from "./repeatedValues";
@@ -110,6 +111,7 @@ function comparisons(config: CompleteClusterConfig, count: number | undefined): 
         ...(outputs.length > 0 ? outputs : rejectedValues(config)),
         ...etcdMistakes(config),
         ...fileMistakes(config),
+        ...registryCaMistakes(config),
         ...addonMistakes(config),
         ...patchMistakes(config),
         ...adoptionMistakes(config),

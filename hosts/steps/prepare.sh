@@ -165,6 +165,7 @@ fi
 renew_tokens
 install_tools
 set_up_kernel
+if has_joined; then offer_registry_cas; fi
 # Existing nodes get new packages and settings later, one after another.
 if keeps_old_containerd; then
   say "keeps containerd $(containerd_version) until this node is upgraded"

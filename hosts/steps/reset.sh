@@ -8,6 +8,7 @@ set -euo pipefail
 . "$STEP_LIB/etcd/snapshot-timer.sh"
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/node.sh"
+. "$STEP_LIB/node/registry-cas.sh"
 . "$STEP_LIB/node/shutdown.sh"
 . "$STEP_LIB/node/swap.sh"
 . "$STEP_LIB/system/firewall.sh"
@@ -49,6 +50,7 @@ else
   reset_node --skip-phases=remove-etcd-member
   close_firewall node
   remove_network_manager_settings
+  remove_registry_cas
 fi
 end_together_again
 remove_swap_drop_in # after a boot, a kubelet without a cluster starts again and again

@@ -18,6 +18,7 @@ present_settings() {
       /etc/containerd/{config,kubeadm-ha}.toml /etc/{modules-load.d/kubeadm-ha,sysctl.d/90-kubeadm-ha,kubeadm-ha/keepalived}.conf \
       /etc/kubeadm-ha/virtual-ip-peers /etc/systemd/system/{kubelet.service.d,kubeadm-ha-*.{service,timer}} \
       /var/lib/kubelet/{config.yaml,kubeadm-flags.env} -type f -exec sha256sum {} + | awk '{ print $2 "\t" $1 }'
+    xargs --no-run-if-empty --delimiter '\n' sha256sum </var/lib/kubeadm-ha/registry-cas | awk '{ print $2 "\t" $1 }'
     if [ -e /etc/kubeadm-ha/nginx.conf ]; then printf '%s\t%s\n' /etc/kubeadm-ha/nginx.conf "$(sed 's/ down;/;/' /etc/kubeadm-ha/nginx.conf | sha256sum | cut -d' ' -f1)"; fi
     grep -H '^ *server:' $kubernetes/{admin,controller-manager,kubelet,scheduler,super-admin}.conf | sed 's/: *server: */\t/'
     grep -H . /proc/sys/net/{ipv4/ip_forward,bridge/bridge-nf-call-iptables} | tr : '\t'

@@ -8,11 +8,12 @@ readonly lib_containerd_config=1
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/images.sh"
+. "$STEP_LIB/node/registry-folders.sh"
 . "$STEP_LIB/packages/manager.sh"
 
 # Tests use other folders.
 readonly containerd_folder=/etc/containerd containerd_check=/run/kubeadm-ha/containerd
-readonly containerd_config=$containerd_folder/config.toml
+readonly containerd_config=$containerd_folder/config.toml new_config_dump=$containerd_check/all.toml
 # Settings from components/hostFiles/containerdConfiguration.ts.
 readonly own_containerd_config=$containerd_folder/kubeadm-ha.toml
 # The config.toml from before kubeadm-ha. It stays in the same folder, because its imports can be relative.
@@ -39,10 +40,22 @@ make_containerd_config() {
   drop_new_config
   wanted_containerd_config >"$own_containerd_config.new"
   imports_own_config "$containerd_config" || make_main_config
+  add_registry_folders
   umask 022
 }
 
-drop_new_config() { rm -f {"$found_containerd_config","$own_containerd_config","$containerd_config"}.new; }
+drop_new_config() { rm -rf {"$found_containerd_config","$own_containerd_config","$containerd_config"}.new "$containerd_check"; }
+
+# Sets config_path, unless the stack or the host has decided otherwise. Only the host knows whether it has mirrors.
+add_registry_folders() {
+  local folders table='[plugins."io.containerd.cri.v1.images".registry]'
+  ! grep -qxF "$table" "$own_containerd_config.new" && dump_new_config || return 0
+  folders=$(missing_registry_folders "$new_config_dump")
+  [ -n "$folders" ] || return 0
+  printf '%s\nconfig_path = "%s"\n' "$table" "$folders" >>"$own_containerd_config.new"
+  # An import that overrides it would be refused, although the node works.
+  { dump_new_config && [ "$(registry_folders "$new_config_dump")" = "$folders" ]; } || wanted_containerd_config >"$own_containerd_config.new"
+}
 
 # The sandbox image is the one that this version of kubeadm expects.
 wanted_containerd_config() {
@@ -93,18 +106,24 @@ without_disabled_cri() { sed '/^ *disabled_plugins *=/s/["'\''][a-z0-9.]*\bcri["
 # Checks the new files before they replace the present ones. containerd reads the imports of an imported file last, so
 # they could override the settings of kubeadm-ha.
 check_containerd_config() {
-  local folder=$containerd_check main=$containerd_config.new
-  if [ ! -e "$main" ]; then main=$containerd_config; fi
-  install -d -m 0700 "$folder"
-  sed "s#$own_containerd_config#&.new#" "$main" >"$folder/main.toml"
-  if [ -e "$found_containerd_config.new" ]; then sed -i "s#$found_containerd_config#&.new#" "$folder/main.toml"; fi
-  effective_config "$folder/main.toml" "$folder/all.toml" || refuse_unreadable_config
+  local folder=$containerd_check
+  dump_new_config || refuse_unreadable_config
   refuse_disabled_cri "$folder/all.toml"
   refuse_moved_containers "$folder"
   refuse_overriding_imports "$folder"
   say_what_is_ignored
   if [ -e "$found_containerd_config.new" ]; then say_what_is_kept "$folder"; fi
   rm -rf "$folder"
+}
+
+# Writes the effective configuration of the new files to new_config_dump.
+dump_new_config() {
+  local folder=$containerd_check main=$containerd_config.new
+  if [ ! -e "$main" ]; then main=$containerd_config; fi
+  install -d -m 0700 "$folder"
+  sed "s#$own_containerd_config#&.new#" "$main" >"$folder/main.toml"
+  if [ -e "$found_containerd_config.new" ]; then sed -i "s#$found_containerd_config#&.new#" "$folder/main.toml"; fi
+  effective_config "$folder/main.toml" "$new_config_dump"
 }
 
 # effective_config FILE TO: writes the configuration to TO, with its imports and containerd's defaults.

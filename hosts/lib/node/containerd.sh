@@ -11,6 +11,7 @@ readonly lib_containerd=1
 . "$STEP_LIB/node/containerd-config.sh"
 . "$STEP_LIB/node/containerd-version.sh"
 . "$STEP_LIB/node/identity.sh"
+. "$STEP_LIB/node/registry-cas.sh"
 
 # containerd's settings outlast a reset, so their backup does, too.
 readonly kept_containerd_config=/var/lib/kubeadm-ha/containerd-before.toml
@@ -21,6 +22,7 @@ backups["containerd"]="$kept_containerd_config $kept_own_containerd_config"
 configure_containerd() {
   refuse_old_containerd
   make_containerd_config
+  follow_registry_cas
   if ! is_changing containerd && containerd_is_configured && containerd_is_current && containerd_has_proxy; then
     drop_new_config
     return
@@ -29,6 +31,26 @@ configure_containerd() {
   keep_old_settings "$containerd_config"
   apply_change containerd try_containerd_settings
   rm -f "$found_config_marker"
+}
+
+# Goes by the new configuration, because containerd may pull its sandbox image as soon as it has that.
+follow_registry_cas() {
+  local folders=''
+  if [ -n "${REGISTRY_CAS:-}" ]; then
+    dump_new_config || refuse_unreadable_config
+    refuse_unread_registry_cas "$new_config_dump"
+    folders=$(registry_folders "$new_config_dump")
+    place_registry_cas "$folders"
+  fi
+  remove_registry_cas "$folders"
+}
+
+# An existing node pulls images before its turn to be changed: those of an upgrade, and those that the masters roll out.
+offer_registry_cas() {
+  local folders
+  [ -n "${REGISTRY_CAS:-}" ] || return 0
+  folders=$(registry_folders <(effective_config "$containerd_config" /dev/stdout))
+  place_registry_cas "${folders:-$usual_registry_folder}"
 }
 
 try_containerd_settings() {

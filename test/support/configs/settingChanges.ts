@@ -253,6 +253,7 @@ function packageChanges(): [string, SettingChange][] {
             below("proxy", { http: other, https: other, noProxy: ["example.org"] }),
         ),
         ...changes(withWorker, { containerd: { debug: { level: "warn" } }, "containerd.upgrade": true }),
+        ...changes(withWorker, { "containerd.registryCas": { "registry.example.com": testCa.certificate } }),
     ];
 }
 
