@@ -1,5 +1,6 @@
 // Imported from their own modules: the package's index loads more than a hundred modules, in every command.
 import { NodePatch } from "@pulumi/kubernetes/core/v1/nodePatch";
+import type { Release } from "@pulumi/kubernetes/helm/v3/release";
 import { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
@@ -12,15 +13,24 @@ import { resolved } from "../pulumi/resolved";
 import { allSucceed } from "../pulumi/waiting";
 import type { AnyMaster } from "../ssh/anyMaster";
 import { mayConnect } from "../ssh/firstContact";
-import { type Chart, installChart } from "./chart";
+import { type Chart, defaultNamespace, installChart } from "./chart";
 import { addonValues } from "./chartValues";
 import { cilium } from "./cilium";
 import { flannel } from "./flannel";
+import { holdsObjects, isRelease, isUsedBy, objectsOfRelease } from "./inUse";
 import { addonManifests, type LoadedManifest } from "./loadManifest";
-import { type KubernetesObject, Manifest, type ManifestContext, type ManifestOptions, nameOf } from "./manifest";
+import {
+    type KubernetesObject,
+    keepObject,
+    Manifest,
+    type ManifestContext,
+    type ManifestOptions,
+    nameOf,
+} from "./manifest";
 import { type NetworkManifest, networkManifest } from "./networkManifest";
 import { type AddonResource, foreignObjects, type Ownership, ownershipOf } from "./ownership";
 import { freeRelease } from "./pendingRelease";
+import { checkUninstall } from "./uninstallGuard";
 
 export interface AddonsArgs {
     plan: ClusterPlan;
@@ -63,7 +73,10 @@ export class Addons extends pulumi.ComponentResource {
     readonly listed: pulumi.Resource[] = [];
     /** The objects of all manifests, by the names of their resources without that of this component. */
     private readonly objects = new Map<string, KubernetesObject>();
-    private readonly manifests: Manifest[] = [];
+    private readonly manifests = new Map<string, { manifest: Manifest; objects: KubernetesObject[] }>();
+    private readonly charts = new Map<string, { release: Release; namespace: string }>();
+    private readonly kept: Promise<pulumi.Resource[]>;
+    private previous?: Promise<AddonResource[]>;
     private ownerships?: Map<string, Ownership>;
     private madeProvider?: Provider;
 
@@ -75,6 +88,8 @@ export class Addons extends pulumi.ComponentResource {
         super(addonsType, name, {}, opts);
         this.podNetwork = this.network();
         this.installListed();
+        this.kept = this.keepUsed();
+        this.kept.catch(() => {}); // the cluster's outputs report it, but may begin to wait for it later
         for (const node of args.nodes) {
             this.labels(node);
         }
@@ -100,7 +115,8 @@ export class Addons extends pulumi.ComponentResource {
 
     /** The resources of all manifests. They are registered later than the others. */
     async objectResources(): Promise<pulumi.Resource[]> {
-        return (await Promise.all(this.manifests.map(({ resources }) => resources))).flat();
+        const ofManifests = [...this.manifests.values()].map(({ manifest }) => manifest.resources);
+        return (await Promise.all([...ofManifests, this.kept])).flat();
     }
 
     private network(): pulumi.Output<pulumi.Resource>[] {
@@ -153,18 +169,26 @@ export class Addons extends pulumi.ComponentResource {
     }
 
     private chart(name: string, chart: Chart, after: pulumi.Input<pulumi.Resource>[]): pulumi.Resource {
-        return installChart(`${this.name}-${name}`, chart, this.optionsAfter(after), async (namespace, digest) => {
-            const all = await this.inState(); // empty in the first run, and if the state cannot be read
-            const own = all.filter((resource) => resource.name === name);
-            const isInState = own.some(({ type }) => type.endsWith(":Release"));
-            const mayBeBlocked = all.length > 0 && !(isInState && own.some(({ outputs }) => outputs.input === digest));
-            const master = mayBeBlocked && (await this.masterAfter(after));
-            if (master) {
-                await freeRelease({ name: chart.name, namespace, isInState }, master, this).catch(
-                    throwWithFixedMessage,
-                );
-            }
-        });
+        const release = installChart(
+            `${this.name}-${name}`,
+            chart,
+            this.optionsAfter(after),
+            async (namespace, digest) => {
+                const all = await this.inState(); // empty in the first run, and if the state cannot be read
+                const own = all.filter((resource) => resource.name === name);
+                const isInState = own.some(isRelease);
+                const mayBeBlocked =
+                    all.length > 0 && !(isInState && own.some(({ outputs }) => outputs.input === digest));
+                const master = mayBeBlocked && (await this.masterAfter(after));
+                if (master) {
+                    await freeRelease({ name: chart.name, namespace, isInState }, master, this).catch(
+                        throwWithFixedMessage,
+                    );
+                }
+            },
+        );
+        this.charts.set(name, { release, namespace: chart.namespace ?? defaultNamespace });
+        return release;
     }
 
     private manifest(
@@ -193,12 +217,62 @@ export class Addons extends pulumi.ComponentResource {
                 return pulumi.runtime.isDryRun() ? undefined : found;
             },
         });
-        this.manifests.push(manifest);
+        this.manifests.set(name, { manifest, objects });
         return manifest;
     }
 
-    private async inState(): Promise<AddonResource[]> {
-        return (await this.args.checked)?.previous.addons ?? [];
+    /** Keeps the Namespaces and CRDs that no manifest has any more, but that an add-on uses. */
+    private async keepUsed(): Promise<pulumi.Resource[]> {
+        const previous = await this.inState();
+        this.ownerships ??= ownershipOf(this.objects, previous);
+        const claimed = new Set([...this.ownerships.values()].map(({ former }) => former));
+        const dropped = previous.filter((one) => holdsObjects(one.outputs) && !claimed.has(one));
+        if (dropped.length === 0) {
+            return [];
+        }
+        // Only Helm knows the objects of a new or changed chart.
+        const installed = [...this.charts.values()].map(({ release }) =>
+            resolved(release.resourceNames).then(objectsOfRelease, () => []),
+        );
+        const used = [...this.objectsByAddon(previous).values(), ...(await Promise.all(installed))].flat();
+        return dropped
+            .filter(({ outputs }) => isUsedBy(outputs as KubernetesObject, used))
+            .map((one) => keepObject(`${this.name}-${one.name}`, one, this.optionsAfter([])));
+    }
+
+    /** A chart has its Namespace, and the objects of its last run. */
+    private objectsByAddon(previous: AddonResource[]): Map<string, KubernetesObject[]> {
+        const all = new Map([...this.manifests].map(([name, { objects }]) => [name, objects]));
+        for (const [name, { namespace }] of this.charts) {
+            const former = previous.find((one) => one.name === name && isRelease(one));
+            const own = { apiVersion: "v1", kind: "Namespace", metadata: { name: namespace } };
+            all.set(name, [own, ...objectsOfRelease(former?.outputs.resourceNames)]);
+        }
+        return all;
+    }
+
+    /** Every add-on waits for this. @throws RunError if a chart that goes would take objects of another add-on with it */
+    private inState(): Promise<AddonResource[]> {
+        this.previous ??= Promise.resolve(this.args.checked).then(async (checked) => {
+            const previous = checked?.previous.addons ?? [];
+            await this.checkUninstalls(previous).catch(throwWithFixedMessage);
+            return previous;
+        });
+        return this.previous;
+    }
+
+    private async checkUninstalls(previous: AddonResource[]): Promise<void> {
+        const master = mayConnect() ? this.args.anyMaster : undefined;
+        for (const release of previous.filter(isRelease)) {
+            if (this.charts.get(release.name)?.namespace !== release.outputs.namespace) {
+                const others = [...this.objectsByAddon(previous)]
+                    .filter(([name]) => !(name === release.name && this.charts.has(name)))
+                    .map(([name, objects]) => [name.replace(/^listed-/, ""), objects] as const);
+                for (const warning of await checkUninstall(release, new Map(others), master)) {
+                    pulumi.log.warn(warning, this);
+                }
+            }
+        }
     }
 
     /** Waits for these resources. Undefined if the engine installs nothing after them. */

@@ -13,6 +13,8 @@ import { afterWork } from "../pulumi/waiting";
 import { removesDefaults } from "./chartValues";
 import type { ManifestOptions } from "./manifest";
 
+export const defaultNamespace = "kube-system";
+
 export interface Chart extends Omit<AddonConfig, "manifest"> {
     chart: string;
     /** Path of the setting with the user's values. If it has a secret, all values are one. */
@@ -26,7 +28,7 @@ export interface Chart extends Omit<AddonConfig, "manifest"> {
  */
 export function installChart(
     resourceName: string,
-    { name, chart, repository, version, namespace = "kube-system", values = {}, valuesFrom, waitSeconds }: Chart,
+    { name, chart, repository, version, namespace = defaultNamespace, values = {}, valuesFrom, waitSeconds }: Chart,
     { after, deletedWith, ...options }: ManifestOptions,
     beforeHelm?: (namespace: string, digest: string) => Promise<void>,
 ): Release {

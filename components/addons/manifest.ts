@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { KubernetesObject } from "../../config/files/readManifest";
 import { unknownText } from "../ssh/projectFiles";
-import { hasOtherCreator, type Ownership, retainAnnotation, retainMarkOf } from "./ownership";
+import { type AddonResource, hasOtherCreator, type Ownership, retainAnnotation, retainMarkOf } from "./ownership";
 
 export type { KubernetesObject };
 
@@ -98,6 +98,23 @@ async function withOptions(objects: KubernetesObject[], context: ManifestContext
             retainOnDelete: isShared || (isForeign && !context.neverRetained?.includes(object.kind)) || undefined,
         };
     });
+}
+
+/** Leaves an object of the state as it is. Pulumi takes `retainOnDelete` from the state, so one that is not registered would go. */
+export function keepObject(name: string, { urn, outputs }: AddonResource, opts: ManifestOptions): pulumi.Resource {
+    const { apiVersion, kind, metadata } = outputs as KubernetesObject;
+    const { after, ...options } = opts;
+    return new ManifestObject(
+        name,
+        { apiVersion, kind, metadata: { name: metadata.name } },
+        {
+            ...options,
+            dependsOn: [opts.deletedWith, ...after],
+            aliases: [urn],
+            ignoreChanges: ["*"],
+            retainOnDelete: true,
+        },
+    );
 }
 
 /** An object of any kind, as the provider's own classes register it. */

@@ -1,7 +1,7 @@
 import { strict as assert } from "node:assert";
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { appendFileSync, cpSync, writeFileSync } from "node:fs";
+import { appendFileSync, cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { addonFiles } from "../support/addonFiles";
 import { cluster, describePart } from "../support/lab/parts";
@@ -118,6 +118,44 @@ describePart("add-ons", { hosts: ["m1", "w1"], creates: true }, () => {
         cluster.up();
         cluster.up({ addons: before });
         assert.deepEqual([present(), present("b")], ["", "found"]);
+    });
+
+    it("keep the Namespaces and CRDs that listed add-ons use", () => {
+        const { addons: before } = cluster.settings;
+        const shop = { name: "shop", chart: join(cluster.stack.folder, "shop"), namespace: "shop" };
+        cpSync(addons.greeting.chart, shop.chart, { recursive: true });
+        const crd = readFileSync(addons.kinds.manifest, "utf8")
+            .replaceAll("sample", "order")
+            .replace("Sample", "Order");
+        writeFileSync(join(shop.chart, "templates/orders.yaml"), crd);
+        const labels = cluster.manifest(
+            "labels",
+            "{ apiVersion: v1, kind: Namespace, metadata: { name: shop, labels: { a: b } } }",
+        );
+        const order = cluster.manifest(
+            "order",
+            "{ apiVersion: example.com/v1, kind: Order, metadata: { name: first } }",
+        );
+        const uids = () =>
+            cluster.kubectl(
+                "get",
+                "--namespace=shop",
+                ...["namespace/shop", "secret/greeting", "sample/first", "order/first"],
+                "--output=jsonpath={.items[*].metadata['uid','labels','deletionTimestamp']}",
+            );
+        cluster.up({ addons: [...before, labels, shop, order] });
+        const installed = uids();
+        const others = before.filter(({ name }) => name !== "kinds");
+        cluster.up({ addons: [...others, shop, order] });
+        assert.deepEqual(cluster.stack.plan(), []);
+        cluster.upFails(
+            { addons: [...others, order] },
+            /would delete the CustomResourceDefinition orders.example.com \(used by order\)/,
+        );
+        assert.equal(uids(), installed);
+        cluster.up({ addons: before });
+        assert.doesNotMatch(cluster.kubectl("get", "crds", "--output=name"), /orders/);
+        assert.equal(cluster.kubectl("get", "namespace/shop", "--output=jsonpath={.status.phase}"), "Active");
     });
 
     it("keep the network unless its change is confirmed, and nothing else changes", () => {

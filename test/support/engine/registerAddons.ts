@@ -1,0 +1,65 @@
+import * as pulumi from "@pulumi/pulumi";
+import { Addons } from "../../../components/addons/addons";
+import type { AddonResource } from "../../../components/addons/ownership";
+import { resolved } from "../../../components/pulumi/resolved";
+import { planCluster } from "../../../config/clusterPlan";
+import type { ClusterConfig } from "../../../config/schema/cluster";
+import { smallCluster } from "../configs/examples";
+
+export interface AddonsRun {
+    /** What the next run finds. */
+    state: AddonResource[];
+    /** By the name of the resource. */
+    options: Map<string, pulumi.ResourceOptions>;
+}
+
+/**
+ * Registers only the add-ons on mocks, after a run that has left this state.
+ * @param resourceNames the output of each chart's release, by the add-on's name
+ */
+export async function registerAddons(
+    addons: ClusterConfig["addons"],
+    previous: AddonResource[] = [],
+    resourceNames: Record<string, Record<string, string[]>> = {},
+): Promise<AddonsRun> {
+    const run: AddonsRun = { state: [], options: new Map() };
+    const short = (name: string): string => name.replace(/^c-addons-/, "");
+    await pulumi.runtime.setMocks({
+        call: () => ({}),
+        newResource: ({ type, name, inputs }) => {
+            const state = {
+                ...inputs,
+                ...(type.endsWith(":Release") && { resourceNames: resourceNames[inputs.name] }),
+            };
+            // The engine returns the state without the marks of secrets.
+            const outputs = JSON.parse(JSON.stringify(state), (_, value) =>
+                pulumi.runtime.isRpcSecret(value) ? value.value : value,
+            );
+            run.state.push({ urn: `urn:pulumi:s::p::${type}::${name}`, type, name: short(name), outputs });
+            return { id: name, state };
+        },
+    });
+    const before = new pulumi.ComponentResource("test:index:Before", "before");
+    const all: pulumi.Resource[] = [];
+    const remember = ({ name, opts, resource }: pulumi.ResourceTransformationArgs): undefined => {
+        run.options.set(short(name), opts);
+        all.push(resource);
+    };
+    const component = new Addons(
+        "c-addons",
+        {
+            plan: planCluster(smallCluster({ network: { cni: "none" }, addons })),
+            checked: Promise.resolve({ previous: { addons: previous } }),
+            kubeconfig: "",
+            wholeCluster: before,
+            initialized: before,
+            granted: before,
+            prepared: [],
+            nodes: [],
+        },
+        { transformations: [remember] },
+    );
+    await component.objectResources();
+    await resolved(all.map(({ urn }) => urn));
+    return run;
+}
