@@ -1,4 +1,4 @@
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { pulumiHome } from "./cache";
 import { pieceNamed, piecePlaces } from "./piecePlaces";
@@ -27,6 +27,13 @@ export function kubeadmPath(): string {
     return join(pieceFolder("bundle"), "bin", "kubeadm");
 }
 
+/** Tells the program if the Kubernetes plugin is built here, from a source that drops an empty list from a chart's values by default. */
+export function pluginVariables(): NodeJS.ProcessEnv {
+    const { history } = piecePlaces(pieceNamed("pulumi-resource-kubernetes", pieces), pieces);
+    const isPublished = existsSync(history) && !JSON.parse(readFileSync(history, "utf8")).source.startsWith("build");
+    return isPublished ? {} : { KUBEADM_HA_ALLOW_NULL_VALUES: "true" };
+}
+
 export interface PulumiEnvironmentOptions {
     /** URL of the backend. Default: $PULUMI_BACKEND_URL, else a folder in the project's .state. */
     backend?: string;
@@ -49,6 +56,7 @@ export function pulumiEnvironment(options: PulumiEnvironmentOptions = {}): NodeJ
         PULUMI_BACKEND_URL: options.backend ?? own.PULUMI_BACKEND_URL ?? `file://${join(stateFolder(), "pulumi")}`,
         PULUMI_SKIP_UPDATE_CHECK: "true",
         PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION: "true",
+        ...pluginVariables(),
         // Steps use the hosts' CPUs. Pulumi's default of four for each core is for work on this machine.
         PULUMI_PARALLEL: own.PULUMI_PARALLEL ?? "100",
         NODE_COMPILE_CACHE: own.NODE_COMPILE_CACHE ?? join(stateFolder(), "compiled"),

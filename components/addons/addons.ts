@@ -169,23 +169,24 @@ export class Addons extends pulumi.ComponentResource {
     }
 
     private chart(name: string, chart: Chart, after: pulumi.Input<pulumi.Resource>[]): pulumi.Resource {
-        const release = installChart(
-            `${this.name}-${name}`,
-            chart,
-            this.optionsAfter(after),
-            async (namespace, digest) => {
-                const all = await this.inState(); // empty in the first run, and if the state cannot be read
-                const own = all.filter((resource) => resource.name === name);
-                const isInState = own.some(isRelease);
-                const mayBeBlocked =
-                    all.length > 0 && !(isInState && own.some(({ outputs }) => outputs.input === digest));
-                const master = mayBeBlocked && (await this.masterAfter(after));
-                if (master) {
-                    await freeRelease({ name: chart.name, namespace, isInState }, master, this).catch(
-                        throwWithFixedMessage,
-                    );
-                }
-            },
+        /** The release in the state, and whether its last success had the inputs with this digest. */
+        const former = async (digest: string): Promise<{ release?: AddonResource; isSame: boolean }> => {
+            const own = (await this.inState()).filter((resource) => resource.name === name);
+            return { release: own.find(isRelease), isSame: own.some(({ outputs }) => outputs.input === digest) };
+        };
+        const beforeHelm = async (namespace: string, digest: string): Promise<void> => {
+            const all = await this.inState(); // empty in the first run, and if the state cannot be read
+            const { release, isSame } = await former(digest);
+            const mayBeBlocked = all.length > 0 && !(release && isSame);
+            const master = mayBeBlocked && (await this.masterAfter(after));
+            if (master) {
+                await freeRelease({ name: chart.name, namespace, isInState: Boolean(release) }, master, this).catch(
+                    throwWithFixedMessage,
+                );
+            }
+        };
+        const release = installChart(`${this.name}-${name}`, chart, this.optionsAfter(after), beforeHelm, (digest) =>
+            former(digest).then(({ release, isSame }) => isSame && release?.outputs.allowNullValues === true),
         );
         this.charts.set(name, { release, namespace: chart.namespace ?? defaultNamespace });
         return release;

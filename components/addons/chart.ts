@@ -25,12 +25,14 @@ export interface Chart extends Omit<AddonConfig, "manifest"> {
  * Installs a chart as a Helm release. Unlike the provider's `Chart`, that can be previewed while the API server is
  * unreachable, runs the chart's hooks, and keeps values that the chart generates.
  * @param beforeHelm gets a digest of the release's inputs. The state has that of the last success, under the release's name
+ * @param hadNullsAllowed whether the state has the release with this digest, and with `allowNullValues`
  */
 export function installChart(
     resourceName: string,
     { name, chart, repository, version, namespace = defaultNamespace, values = {}, valuesFrom, waitSeconds }: Chart,
     { after, deletedWith, ...options }: ManifestOptions,
     beforeHelm?: (namespace: string, digest: string) => Promise<void>,
+    hadNullsAllowed?: (digest: string) => Promise<boolean>,
 ): Release {
     const source = isLocalChart(chart)
         ? // The provider does not see changes in a chart's files.
@@ -42,7 +44,7 @@ export function installChart(
         namespace,
         createNamespace: true,
         values: hasSecretAt(valuesFrom) ? pulumi.secret(values) : values,
-        ...(removesDefaults(values) && { allowNullValues: true }), // the plugin's default since 4.30
+        ...(removesDefaults(values) && { allowNullValues: true }),
         resetValues: true, // otherwise Helm keeps the previous values if the last one is removed
         maxHistory: 10,
         skipAwait: !waitSeconds,
@@ -52,8 +54,19 @@ export function installChart(
     const digest = pulumi.secret(pulumi.jsonStringify(args).apply(shortDigest));
     const freed = resolved(digest).then((known) => beforeHelm?.(namespace, known));
     const dependsOn = afterWork(freed, [deletedWith, ...after]);
+    // Since 4.30, the plugin keeps null anyway, and warns of this input. But removing only the input would upgrade the release.
+    // The toolchain's build of the plugin is older, and sets the variable.
+    const allowNullValues =
+        args.allowNullValues &&
+        resolved(digest).then(async (known) =>
+            process.env.KUBEADM_HA_ALLOW_NULL_VALUES || (await hadNullsAllowed?.(known)) ? true : undefined,
+        );
     // In another namespace, the chart would still have the same cluster-wide objects.
-    const release = new Release(resourceName, args, { ...options, deletedWith, dependsOn, deleteBeforeReplace: true });
+    const release = new Release(
+        resourceName,
+        { ...args, allowNullValues },
+        { ...options, deletedWith, dependsOn, deleteBeforeReplace: true },
+    );
     new pulumi.Stash(resourceName, { input: digest }, { parent: options.parent, dependsOn: release });
     return release;
 }

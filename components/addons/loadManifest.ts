@@ -7,6 +7,7 @@ import { readText } from "../../config/files/readText";
 import { ConfigError, type Mistake } from "../../config/validation/configError";
 import { maskedAbout } from "../../config/validation/secrets";
 import { inNamespace } from "./manifestNamespace";
+import { withoutNulls } from "./withoutNulls";
 
 export interface LoadedManifest {
     objects: KubernetesObject[];
@@ -31,7 +32,7 @@ export function loadManifest(
     return loadFile(place, path, cluster, (file) => {
         const warning = file.garbled && `${path}: ${maskedAbout(path, file.garbled)}`;
         return {
-            objects: adapt(readManifest(file), file),
+            objects: adapt(readManifest(file).map(withoutNulls), file),
             warning,
             ...(file.garbled && losesText(file) && { mistake: { path, words: file.garbled } }),
         };

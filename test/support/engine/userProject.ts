@@ -5,7 +5,7 @@ import { homedir, tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { parse } from "yaml";
 import { pulumiHome } from "../../../toolchain/cache";
-import { pieceFolder } from "../../../toolchain/locate";
+import { pieceFolder, pluginVariables } from "../../../toolchain/locate";
 import { projectFolder } from "../../../toolchain/projectState";
 import { runIn } from "./freshClone";
 
@@ -85,6 +85,7 @@ export class UserProject {
             PULUMI_HOME: pulumiHome(),
             PULUMI_SKIP_UPDATE_CHECK: "true",
             PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION: "true",
+            ...pluginVariables(),
             TMPDIR: this.root,
         };
     }

@@ -15,6 +15,7 @@ import { check } from "../../../config/validation/validate";
 import { addonFiles, calicoLike } from "../../support/addonFiles";
 import { hostKey } from "../../support/configs/examples";
 import { type Registered, register } from "../../support/engine/register";
+import { registerAddons } from "../../support/engine/registerAddons";
 import { userFiles } from "../../support/userFiles";
 
 const cluster = (changes: Partial<ClusterConfig>): ClusterConfig => ({
@@ -73,6 +74,27 @@ describe("add-ons", () => {
         assert.deepEqual(await inputs(), before);
         appendFileSync(join(files.greeting.chart, "values.yaml"), "\n");
         assert.notDeepEqual(await inputs(), before);
+    });
+
+    it("keep null in values, and get the deprecated allowNullValues only for an old plugin or an unchanged release", async () => {
+        const values = { words: null, passwords: [] };
+        const inputs = ({ state }) => state.find(({ type }) => type.endsWith(":Release")).outputs;
+        const fresh = inputs(await registerAddons([{ ...remote, values }]));
+        assert.deepEqual([fresh.values, fresh.allowNullValues], [values, undefined]);
+
+        process.env.KUBEADM_HA_ALLOW_NULL_VALUES = "true";
+        const earlier = await registerAddons([{ ...remote, values }]).finally(() => {
+            delete process.env.KUBEADM_HA_ALLOW_NULL_VALUES;
+        });
+        assert.equal(inputs(earlier).allowNullValues, true);
+        // As 0.4.0 has saved it.
+        assert.equal(earlier.state.find(({ type }) => type.endsWith(":Stash")).outputs.input, "98e4ebaacf92");
+        assert.deepEqual((await registerAddons([{ ...remote, values }], earlier.state)).state, earlier.state);
+
+        const upgrade = [{ ...remote, values, version: "1.2.4" }];
+        const upgraded = await registerAddons(upgrade, earlier.state);
+        assert.deepEqual([inputs(upgraded).values, inputs(upgraded).allowNullValues], [values, undefined]);
+        assert.deepEqual((await registerAddons(upgrade, upgraded.state)).state, upgraded.state);
     });
 
     it("keep the secrets of the stack file, and those of a program", async () => {

@@ -44,6 +44,18 @@ describe("the network's manifest", () => {
         assert.deepEqual(valuesOf(`${manifestWith("1")}---\n${manifestWith("2")}`), [2]);
     });
 
+    it("has no empty keys in custom resources, except in the values of a chart", () => {
+        const value = "{ a: , b: [{ c: ~ }, null], d: { values: null }, values: { e: null } }";
+        assert.deepEqual(valuesOf(manifestWith(value)), [{ b: [{}, null], d: {}, values: { e: null } }]);
+    });
+
+    it("keeps the empty entries of ConfigMaps and Secrets, which a change would replace", () => {
+        const entries = { apiVersion: "v1", metadata: { name: "a" }, data: { empty: null } };
+        const [map, secret] = ["ConfigMap", "Secret"].map((kind) => ({ ...entries, kind }));
+        const items = [map, { ...secret, stringData: null }];
+        assert.deepEqual(read(JSON.stringify({ apiVersion: "v1", kind: "List", items }))?.objects, [map, secret]);
+    });
+
     it("gives a warning if it is not UTF-8", () => {
         const { warning } = read(Buffer.from(manifestWith("Zoë"), "latin1")) ?? {};
         assert.match(warning ?? "", /^cluster\.network\.cni\.manifest: ".*cni\.yaml", line 5: is not UTF-8/);

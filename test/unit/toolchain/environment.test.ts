@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { pieceFolder, pulumiEnvironment } from "../../../toolchain/locate";
 import { pieceNamed, piecePlaces } from "../../../toolchain/piecePlaces";
 import { pieces } from "../../../toolchain/pieces";
@@ -33,6 +33,16 @@ describe("environment of the Pulumi engine", () => {
         assert.equal(environment.PULUMI_SKIP_UPDATE_CHECK, "true");
         assert.equal(environment.PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION, "true");
         assert.equal(environment.PULUMI_PARALLEL, "100");
+    });
+
+    it("allows null in a chart's values only for a Kubernetes plugin that is built here", () => {
+        const { history } = piecePlaces(pieceNamed("pulumi-resource-kubernetes", pieces), pieces);
+        mkdirSync(dirname(history), { recursive: true });
+        const settings = pieceNamed("pulumi-resource-kubernetes", pieces).sources.map(({ title }) => {
+            writeFileSync(history, JSON.stringify({ source: title }));
+            return pulumiEnvironment().KUBEADM_HA_ALLOW_NULL_VALUES;
+        });
+        assert.deepEqual(settings, [undefined, undefined, "true"]);
     });
 
     it("keeps the backend, passphrase and parallelism that the user has exported", () => {
