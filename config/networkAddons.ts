@@ -1,7 +1,8 @@
 // What each network add-on needs of the hosts, leaves on them, and runs in the cluster, with its default settings.
 // hosts/lib/node/network-addons.sh has the same links, chains, files and workloads; a test compares the two.
 // Sources:
-// - flannel: components/addons/flannel.ts, and flannel-io/flannel, Documentation/backends.md
+// - flannel: components/addons/flannel.ts, and flannel-io/flannel, Documentation/backends.md, pkg/backend,
+//   pkg/trafficmngr/nftables
 // - Calico: projectcalico/calico, manifests/calico.yaml and calico-vxlan.yaml, felix/config/config_params.go,
 //   felix/rules/rule_defs.go, felix/dataplane/linux/dataplanedefs/dataplane_defs.go
 // - Cilium: cilium/cilium, install/kubernetes/cilium, pkg/datapath/iptables/iptables.go,
@@ -45,11 +46,11 @@ export const networkAddons: Record<NetworkAddonName, NetworkAddon> = {
     flannel: {
         overlayPort: "8472/udp",
         ports: ["8472/udp"],
-        links: ["cni0", "flannel.1", "flannel-v6.1"],
+        links: ["cni0", "flannel.1", "flannel-v6.1", "flannel-wg", "flannel-wg-v6", "flannel.ipip"],
         chains: ["FLANNEL-"],
-        nftTables: [],
+        nftTables: ["flannel-ipv4", "flannel-ipv6"],
         cniFile: "10-flannel.conflist",
-        files: ["/run/flannel"],
+        files: ["/run/flannel", "/var/lib/cni/flannel", "/var/lib/cni/networks/cbr0"],
         agent: { kind: "DaemonSet", name: "kube-flannel-ds", namespaces: ["kube-flannel", "kube-system"] },
         controllers: [],
     },

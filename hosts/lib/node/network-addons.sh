@@ -6,16 +6,16 @@
 readonly lib_network_addons=1
 
 readonly addon_links=(
-  cni0 flannel.1 flannel-v6.1
+  cni0 flannel.1 flannel-v6.1 flannel-wg flannel-wg-v6 flannel.ipip
   vxlan.calico vxlan-v6.calico wireguard.cali wg-v6.cali bpfin.cali bpfout.cali
   cilium_host cilium_net cilium_vxlan cilium_geneve cilium_wg0 lxc_health
 )
 # How the names of their iptables chains start.
 readonly addon_chains=(FLANNEL- cali- CILIUM_ OLD_CILIUM_)
-readonly addon_nft_tables=(calico calico-arp)
+readonly addon_nft_tables=(flannel-ipv4 flannel-ipv6 calico calico-arp)
 readonly addon_cni_files=(10-flannel.conflist 10-calico.conflist 05-cilium.conflist)
 readonly addon_files=(
-  /run/flannel
+  /run/flannel /var/lib/cni/{flannel,networks/cbr0}
   /etc/cni/net.d/calico-kubeconfig /opt/cni/bin/{calico,calico-ipam} /run/calico /var/lib/calico /var/log/calico
   /opt/cni/bin/cilium-cni /run/cilium
 )

@@ -2,7 +2,7 @@ import { strict as assert } from "node:assert";
 import { HostFolder } from "../../support/hostFolder";
 
 // The files, routes, IP sets and the plugin's behavior are those that test/cluster/calico.test.ts has shown.
-describe("reset of a node that had Calico", () => {
+describe("reset of a node that had Calico or flannel", () => {
     const files = [
         "etc/cni/net.d/10-calico.conflist",
         "etc/cni/net.d/calico-kubeconfig",
@@ -30,6 +30,30 @@ describe("reset of a node that had Calico", () => {
         assert.match(calls, /^umount .*\/run\/calico\/cgroup/m);
         assert.match(calls, /^ip -4 route flush proto 80$/m);
         assert.deepEqual(calls.match(/^ipset destroy .*/gm), ["ipset destroy cali40this-host"]);
+    });
+
+    // Source: flannel-io/flannel 0.28.10, pkg/backend and pkg/trafficmngr/nftables; the data folders of its plugin and of host-local
+    it("removes flannel's addresses of pods, and the links and tables of its other backends", () => {
+        const own = ["var/lib/cni/flannel/0a1b", "var/lib/cni/networks/cbr0/10.244.1.2"];
+        const other = "var/lib/cni/networks/podman/10.88.0.2";
+        for (const file of [...own, other]) {
+            host.write(file, "");
+        }
+        const calls = reset().split("\n");
+        assert.deepEqual(
+            [...own, other].filter((file) => host.has(file)),
+            [other],
+        );
+        const { stdout } = host.run(
+            ["node/packet-rules"],
+            'command() { [ "$2" = nft ]; }; nft() { echo "nft $*"; }; clear_packet_rules',
+        );
+        for (const call of [
+            ...["flannel-wg", "flannel-wg-v6", "flannel.ipip"].map((link) => `ip link delete ${link}`),
+            ...["ip flannel-ipv4", "ip6 flannel-ipv6"].map((table) => `nft delete table ${table}`),
+        ]) {
+            assert.ok([...calls, ...stdout.split("\n")].includes(call), call);
+        }
     });
 
     it("leaves the routes and IP sets of other hosts alone", () => {
