@@ -1,10 +1,12 @@
 import { Output } from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import type { KubernetesObject } from "../../config/files/readManifest";
-import { networkAddonNames, networkAddons } from "../../config/networkAddons";
+import { networkAddonNames } from "../../config/networkAddons";
 import { ConfigError } from "../../config/validation/configError";
 import { valueAt } from "../../config/validation/settingPath";
+import { containersOf } from "./calico";
 import { cilium } from "./cilium";
+import { flannel } from "./flannel";
 import { nameOf } from "./manifest";
 
 /** An object or the Helm release of the pod network. The state has no other record of the add-on. */
@@ -37,14 +39,12 @@ export function checkNetworkChange(
     present: NetworkPart[],
     hasNodes: boolean,
 ): string[] {
-    const { cni, removeCni } = plan.network;
+    const { cni, removeCni, podSubnet } = plan.network;
+    const applied = cni === "flannel" ? flannel({ podSubnet, pluginOnHosts: false }) : objects;
     const wanted: NetworkPart[] =
         cni === "cilium"
             ? [{ type: releaseType, name: "", outputs: cilium(plan) }]
-            : objects.map((object) => ({ type: `:${object.kind}`, name: nameOf(object), outputs: object }));
-    if (cni === "flannel") {
-        wanted.push({ type: ":DaemonSet", name: networkAddons.flannel.agent.name });
-    }
+            : applied.map((object) => ({ type: `:${object.kind}`, name: nameOf(object), outputs: object }));
     refuseSecondCilium(present, wanted);
     const changes = [...removals(present, wanted), ...conversions(present, wanted)];
     const confirmed = changes.find(({ addon }) => addon === removeCni);
@@ -153,8 +153,18 @@ interface Mode extends Omit<Change, "words"> {
     of(parts: NetworkPart[]): unknown;
 }
 
-/** Settings that running pods depend on. Sources: Calico's manifests/calico.yaml; Cilium's templates/cilium-configmap.yaml */
+/**
+ * Settings that running pods depend on.
+ * Sources: flannel's Documentation/running.md; Calico's manifests/calico.yaml; Cilium's templates/cilium-configmap.yaml
+ */
 const modes: Mode[] = [
+    {
+        addon: "flannel",
+        name: "flannel's backend",
+        of: (parts) =>
+            /"Type"\s*:\s*"([^"]*)"/i.exec(String(inConfigMap(parts, "kube-flannel-cfg", "net-conf.json")))?.[1],
+        instead: "use a manifest with the same backend",
+    },
     {
         addon: "calico",
         name: "Calico's installation",
@@ -167,8 +177,9 @@ const modes: Mode[] = [
     {
         addon: "calico",
         name: "Calico's backend",
-        of: (parts) => inConfigMap(parts, "calico-config", "calico_backend"),
-        instead: "use a manifest with the same backend (with calico, as network.cniSource)",
+        of: (parts) =>
+            inEnvironment(parts, "CALICO_NETWORKING_BACKEND") ?? inConfigMap(parts, "calico-config", "calico_backend"),
+        instead: "keep the backend in the manifest (with calico, network.cniSource) and in network.cniEnv",
     },
     {
         addon: "cilium",
@@ -192,6 +203,11 @@ const modes: Mode[] = [
 function inConfigMap(parts: NetworkPart[], configMap: string, key: string): unknown {
     const found = parts.find(({ type, name }) => type.endsWith(":ConfigMap") && name.endsWith(`-${configMap}`));
     return valueAt(found?.outputs, ["data", key]);
+}
+
+function inEnvironment(parts: NetworkPart[], variable: string): unknown {
+    const containers = parts.flatMap(({ outputs = {} }) => containersOf(outputs as KubernetesObject));
+    return containers.flatMap(({ env }) => env ?? []).find(({ name }) => name === variable)?.value;
 }
 
 function inRelease(parts: NetworkPart[], ...path: string[]): unknown {

@@ -29,6 +29,10 @@ const ciliumWith = (data: object) => [object("DaemonSet", "cilium"), object("Con
 const ofFlannel = flannelWith("10.244.0.0/16");
 const ofOperator = [object("Deployment", "tigera-operator")];
 const ofRouter = [object("DaemonSet", "kube-router")];
+const flannelOver = (Backend: object): KubernetesObject[] => [
+    object("DaemonSet", "kube-flannel-ds"),
+    object("ConfigMap", "kube-flannel-cfg", { data: { "net-conf.json": JSON.stringify({ Backend }) } }),
+];
 const daemonSets = (...names: string[]) => names.map((name) => object("DaemonSet", name));
 const ciliumValues = (cniValues: Record<string, unknown>): Network => ({ cni: "cilium", cniValues });
 const addons = "urn:pulumi:s::p::kubeadm:index:KubeadmCluster$kubeadm:index:Addons";
@@ -73,6 +77,20 @@ describe("the network add-on", () => {
         ["flannel to Cilium", ofFlannel, () => ({ cni: "cilium" }), "flannel"],
         ["flannel to Calico's manifest", ofFlannel, () => manifest(calicoWith("bird")), "flannel"],
         ["flannel to an unknown manifest", ofFlannel, () => manifest(ofRouter), "flannel"],
+        ["flannel with host-gw to the default", flannelOver({ Type: "host-gw" }), () => ({}), "flannel"],
+        ["flannel to WireGuard", ofFlannel, () => manifest(flannelOver({ Type: "wireguard" })), "flannel"],
+        [
+            "Calico with VXLAN to BGP in cniEnv",
+            calicoWith("vxlan"),
+            () => ({ ...calico(), cniEnv: { CALICO_NETWORKING_BACKEND: "bird" } }),
+            "calico",
+        ],
+        [
+            "Calico with BGP in cniEnv to VXLAN",
+            calicoWith("vxlan", { CALICO_NETWORKING_BACKEND: "bird" }),
+            calico,
+            "calico",
+        ],
         ["an unknown manifest to the default", ofRouter, () => ({}), "manifest"],
         ["an unknown manifest to another", ofRouter, () => manifest([object("DaemonSet", "weave-net")]), "manifest"],
         ["Cilium to Calico", "release", calico, "cilium"],
@@ -130,7 +148,9 @@ describe("the network add-on", () => {
                 change(ofFlannel, {}),
                 change([object("DaemonSet", "kube-flannel-ds-amd64")], {}),
                 change(ofFlannel, manifest(ofFlannel)),
+                change(flannelOver({ Type: "vxlan", MTU: 1400 }), {}),
                 change(calicoWith("vxlan"), calico()),
+                change(calicoWith("vxlan"), { ...calico(), cniEnv: { CALICO_NETWORKING_BACKEND: "vxlan" } }),
                 change(calicoWith("vxlan"), manifest(calicoWith("vxlan"))),
                 change(ofOperator, manifest(ofOperator)),
                 change(
