@@ -4,6 +4,7 @@ import { ConfigError } from "../../config/validation/configError";
 import { encodingMistakes } from "../../config/validation/files";
 import { checkNetworkChange } from "../addons/networkChange";
 import { checkPodRanges } from "../addons/podRanges";
+import { checkServiceProxy } from "../addons/serviceProxy";
 import { configuredKeys } from "../adoption/broughtKeys";
 import type { BroughtKeys } from "../hostFiles/encryptionConfiguration";
 import type { MachineFacts } from "../machines/machineRecord";
@@ -124,6 +125,7 @@ function compare(
     return [
         ...checkNetworkChange(plan, objects, network, hasNodes),
         ...checkPodRanges(plan, objects, !hasRun),
+        ...checkServiceProxy(plan, objects, !hasRun),
         ...migrationWarnings(runnerName, plan, steps),
     ];
 }

@@ -6,11 +6,13 @@ import { type KubernetesObject, nameOf } from "../../../components/addons/manife
 import { checkNetworkChange } from "../../../components/addons/networkChange";
 import { networkManifest } from "../../../components/addons/networkManifest";
 import { checkPodRanges } from "../../../components/addons/podRanges";
+import { checkServiceProxy } from "../../../components/addons/serviceProxy";
 import { hasHadCluster, networkInState } from "../../../components/cluster/stepsInState";
 import { planCluster } from "../../../config/clusterPlan";
 import type { ClusterConfig } from "../../../config/schema/cluster";
 import { calicoLike } from "../../support/addonFiles";
 import { smallCluster } from "../../support/configs/examples";
+import { register } from "../../support/engine/register";
 import { userFiles } from "../../support/userFiles";
 
 type Network = ClusterConfig["network"];
@@ -221,6 +223,39 @@ describe("the network add-on", () => {
         assert.match(change([], {}).join(), /adds a pod network to a running cluster/);
         assert.deepEqual(checkNetworkChange(...planned({}), [], false), []);
         assert.match(change(ofFlannel, { removeCni: "calico" }).join(), /removeCni has no effect/);
+    });
+
+    describe("without kube-proxy", () => {
+        const kubeadm = { clusterConfiguration: { proxy: { disabled: true } } };
+        const checked = (network: Network, isNew: boolean, more: Partial<ClusterConfig> = { kubeadm }): string => {
+            const plan = planCluster(smallCluster({ network, ...more }));
+            return checkServiceProxy(plan, networkManifest(plan)?.objects ?? [], isNew).join();
+        };
+        const ofDefault = /flannel reaches the API server through its Service/;
+
+        it("is refused for a new cluster if it needs one", () => {
+            assert.throws(() => checked({}, true), ofDefault);
+            assert.throws(() => checked(ciliumValues({ kubeProxyReplacement: false }), true), /Services do not work/);
+        });
+
+        it("gets a warning if the cluster exists, or may have another proxy", async () => {
+            assert.match(checked({}, false), ofDefault);
+            assert.match(checked(manifest(ofFlannel), true), ofDefault);
+            const addons = [{ name: "proxy", manifest: fileOf(ofRouter) }];
+            const { warn } = console;
+            const said: string[] = [];
+            console.warn = (words: string) => said.push(words);
+            await register(["c", smallCluster({ kubeadm, addons })]).finally(() => Object.assign(console, { warn }));
+            assert.match(said.join(), ofDefault);
+        });
+
+        it("passes if it may replace it", () => {
+            const networks: Network[] = [{ cni: "cilium" }, { cni: "none" }, manifest(ofRouter)];
+            assert.deepEqual(
+                [...networks.map((network) => checked(network, true)), checked({}, true, {})],
+                ["", "", "", ""],
+            );
+        });
     });
 
     const withRange: Record<string, (range: string) => Network> = {
