@@ -91,7 +91,7 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
     onCluster(
         "cis",
         "Checks the hosts with the controls of the CIS Kubernetes Benchmark 1.12",
-        "Changes nothing (docs/hardening.md). Exit status: 0 if no control fails that is not accepted, 1 if one fails, 2 if a host does not answer.",
+        "Changes nothing (docs/hardening.md). Exit status: 0 if no control fails that is not accepted, 1 if one fails, 2 if a host cannot be asked.",
         2,
         () => require("./cis/main"),
     )

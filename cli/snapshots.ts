@@ -1,3 +1,4 @@
+import { type FailedAt, failedAtInWords } from "../components/ssh/failure";
 import { type Outcome, runStep } from "./hostSteps";
 import type { HostInState } from "./stack/clusterInState";
 import { table } from "./table";
@@ -21,8 +22,10 @@ export interface Snapshot {
 export interface ListedSnapshots {
     /** Newest first. */
     snapshots: Snapshot[];
-    /** Hosts that did not answer, with the reason. */
+    /** Hosts that have given no list, with the reason. */
     silent: Map<string, string>;
+    /** For the same hosts. */
+    failedAt: Map<string, FailedAt>;
     /** Hosts that cannot list the bucket, with the reason. */
     unlisted: Map<string, string>;
     /** Masters that an unfinished restore needs. */
@@ -37,11 +40,13 @@ export async function listSnapshots(hosts: HostInState[], say: (words: string) =
 export function listed(outcomes: Map<string, Outcome>): ListedSnapshots {
     const snapshots: Snapshot[] = [];
     const silent = new Map<string, string>();
+    const failedAt = new Map<string, FailedAt>();
     const unlisted = new Map<string, string>();
     const keepingSettings: string[] = [];
     for (const [host, outcome] of outcomes) {
         if ("failed" in outcome) {
             silent.set(host, outcome.failed);
+            failedAt.set(host, outcome.failedAt);
             continue;
         }
         for (const line of outcome.stdout.split("\n").filter(Boolean)) {
@@ -49,7 +54,7 @@ export function listed(outcomes: Map<string, Outcome>): ListedSnapshots {
                 keepingSettings.push(host);
             } else if (line.startsWith("unlisted=")) {
                 unlisted.set(host, line.slice("unlisted=".length));
-            } else {
+            } else if (line.startsWith("name=")) {
                 snapshots.push(parse(host, line));
             }
         }
@@ -57,7 +62,7 @@ export function listed(outcomes: Map<string, Outcome>): ListedSnapshots {
     // Each host lists the stored ones.
     const all = new Map(snapshots.map((one) => [`${one.host} ${one.name}`, one]));
     const newestFirst = [...all.values()].sort((one, other) => other.taken.localeCompare(one.taken));
-    return { snapshots: newestFirst, silent, unlisted, keepingSettings };
+    return { snapshots: newestFirst, silent, failedAt, unlisted, keepingSettings };
 }
 
 /** "KEY=VALUE<tab>KEY=VALUE…" */
@@ -69,7 +74,7 @@ function parse(host: string, line: string): Snapshot {
 }
 
 /** Describes snapshots in a table, for a person who chooses one. */
-export function snapshotsInWords({ snapshots, silent, unlisted }: ListedSnapshots): string {
+export function snapshotsInWords({ snapshots, silent, failedAt, unlisted }: ListedSnapshots): string {
     const rows = snapshots.map(({ host, name, taken, size, keys, kubernetes }) => [
         name,
         host ?? "(S3)",
@@ -81,7 +86,7 @@ export function snapshotsInWords({ snapshots, silent, unlisted }: ListedSnapshot
     const titles = ["snapshot", "host", "taken", "size", "objects", "Kubernetes"];
     return [
         table(titles, rows),
-        ...[...silent].map(([host, reason]) => `${host} does not answer: ${reason}`),
+        ...[...failedAt].map(([host, at]) => `${host} ${failedAtInWords(at)}: ${silent.get(host)}`),
         ...[...unlisted].map(([host, reason]) => `${host}: ${reason}`),
     ].join("\n");
 }

@@ -5,6 +5,7 @@ import { unknownValue } from "@pulumi/pulumi/runtime/rpc";
 import { filesForPreview } from "../components/hostFiles/filesForPreview";
 import { shortDigest } from "../components/hostFiles/shortDigest";
 import { nameInUrn } from "../components/pulumi/nameInUrn";
+import { mayBeLost } from "../components/ssh/failure";
 import { NotReached } from "../components/ssh/hostRunner";
 import type { HostStepArgs } from "../components/ssh/hostStep";
 import { CommandFailed, type Connection } from "../components/ssh/sshClient";
@@ -99,7 +100,7 @@ const adviceOnLogin =
 
 function adviceOnDelete(error: Error, state: State): string | undefined {
     if (error instanceof NotReached && !error.isRefused) {
-        return leavesCluster(state) ? adviceOnLost : undefined;
+        return mayBeLost(error.failedAt) && leavesCluster(state) ? adviceOnLost : undefined;
     }
     const isOfSudo = error.cause instanceof CommandFailed && /^sudo(-rs)?: /.test(error.cause.message);
     return error instanceof NotReached || isOfSudo ? adviceOnLogin : undefined;

@@ -1,10 +1,16 @@
+import { timeouts } from "../../components/hostReport/askHosts";
 import { type HostReport, reportOf } from "../../components/hostReport/checkReport";
+import { HostRunner } from "../../components/ssh/hostRunner";
 import { libraryScripts, lookWith } from "../../components/ssh/hostScripts";
 import { hostsAtOnce, runOnHosts } from "../../components/ssh/runOnHosts";
 import type { ClusterHosts } from "../stack/clusterHosts";
 import { chosenPlaces, looksOf } from "./looks";
 
-const scripts = [...libraryScripts(), "check/check.sh", "check/network.sh", "check/listen.pl"];
+const scripts = [...libraryScripts(), "check/check.sh", "check/network.sh", "check/listen.pl", "status/disks.sh"];
+const report = /^(fact|red|yellow)\t/m;
+
+/** Ends a check that hangs, and leaves time for its waits for other hosts and for downloads. */
+const seconds = 300;
 
 /**
  * Checks hosts, and changes nothing on them.
@@ -24,8 +30,12 @@ export async function check(
         }
         const looks = looksOf(plan, group);
         const outcomes = await runOnHosts(
-            looks.map(({ name, settings }) => ({ ...loginOf(name), ...lookWith("check/check.sh", scripts, settings) })),
-            { say },
+            looks.map(({ name, settings }) => ({
+                ...loginOf(name),
+                ...lookWith("check/check.sh", scripts, settings),
+                report,
+            })),
+            { runner: new HostRunner({ ...timeouts, command: seconds }), say },
         );
         for (const [at, { name }] of looks.entries()) {
             reports.set(name, merged(reports.get(name), reportOf(name, outcomes[at])));

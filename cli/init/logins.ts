@@ -68,6 +68,7 @@ export class Logins {
             connection: this.access.connection(name),
             elevation: asRoot ? this.access.elevation(name) : { how: "root" as const },
             ...lookWith(path, [...libraries, path], ""),
+            report: script === "host" ? /^name\t/m : undefined,
         }));
         const outcomes = await runOnHosts(commands, { runner: new HostRunner({ ...timeouts, command: 180 }) });
         const failures = outcomes.flatMap((outcome, index) => {
@@ -75,9 +76,11 @@ export class Logins {
             return "failed" in outcome ? [`  - ${user}@${host}: ${outcome.failed}`] : [];
         });
         if (failures.length > 0) {
-            const advice = asRoot
-                ? []
-                : ["Check the user (USER@HOST) and the key (--ssh-key FILE, or your SSH agent)."];
+            const isOfLogin =
+                !asRoot && outcomes.some((outcome) => "failed" in outcome && outcome.failedAt === "login");
+            const advice = isOfLogin
+                ? ["Check the user (USER@HOST) and the key (--ssh-key FILE, or your SSH agent)."]
+                : [];
             throw new Error(["These hosts cannot be asked:", ...failures, ...advice].join("\n"));
         }
         return outcomes.map((outcome) =>

@@ -1,10 +1,12 @@
+import { type Failure, failedAtInWords, mayBeLost } from "../../components/ssh/failure";
 import { commandLine } from "../commandLine";
 import { type Outcome, runStep } from "../hostSteps";
 import type { ClusterInState, HostInState } from "../stack/clusterInState";
 import { onlyCluster } from "../stack/stack";
+import { notLostInWords } from "./notLost";
 import type { CommandOptions } from "./recover";
 import { controlPlaneOf } from "./restorePlan";
-import { surveyOf } from "./survey";
+import { surveyOf, surveyStep } from "./survey";
 import { withoutCluster, withoutControlPlane } from "./withoutNodes";
 
 /** Number of workers that are asked whether the endpoint still leads to an API server. */
@@ -29,9 +31,11 @@ export async function forgetLostCluster({ agreed, say, stack }: CommandOptions):
 
     say(`Checks that no part of the control plane of ${cluster.name} answers …`);
     const controlPlane = controlPlaneOf(cluster);
-    const answers = await run([...controlPlane, ...loadBalancers, ...workers.slice(0, askedWorkers)], "survey");
+    const hosts = [...controlPlane, ...loadBalancers, ...workers.slice(0, askedWorkers)];
+    const answers = await runStep({ hosts, ...surveyStep, say });
     const hasEtcd = refuseLiving(cluster, answers);
     const lost = hasEtcd ? masters : controlPlane;
+    refuseTroubled(lost, answers);
     say(
         [
             `Forgets all ${hasEtcd ? "masters" : "hosts"} of the cluster ${cluster.name} in Pulumi's state. Its CAs and keys stay.`,
@@ -61,9 +65,9 @@ export async function forgetLostCluster({ agreed, say, stack }: CommandOptions):
         ...(await run(hasEtcd ? left : [...left, ...workers], "reset --confirmed")),
         ...(await run(loadBalancers, "remove-load-balancer --confirmed")),
     ];
-    const silent = ended.flatMap(([name, outcome]) => ("failed" in outcome ? [name] : []));
-    if (silent.length > 0) {
-        say(`Not reset, because they do not answer: ${silent.join(", ")}. Wipe their disks before you use them again.`);
+    const failed = ended.flatMap(([name, outcome]) => ("failed" in outcome ? `  ${name}  ${reasonOf(outcome)}` : []));
+    if (failed.length > 0) {
+        say(["These hosts were not reset. Wipe their disks before you use them again.", ...failed].join("\n"));
     }
     const names = masters.map(({ name }) => name);
     stack.changeState((present) =>
@@ -95,6 +99,18 @@ function refuseLiving(cluster: ClusterInState, answers: Map<string, Outcome>): b
     return false;
 }
 
+function refuseTroubled(lost: HostInState[], answers: Map<string, Outcome>): void {
+    const troubled = lost.flatMap(({ name }): [string, Failure][] => {
+        const outcome = answers.get(name) as Outcome;
+        return "failed" in outcome && !mayBeLost(outcome.failedAt) ? [[name, outcome]] : [];
+    });
+    if (troubled.length > 0) {
+        throw new Error([...notLostInWords(troubled), "Nothing was changed."].join("\n"));
+    }
+}
+
 function reasonOf(outcome: Outcome | undefined): string {
-    return outcome && "failed" in outcome ? `does not answer: ${outcome.failed}` : "answers, and is reset";
+    return outcome && "failed" in outcome
+        ? `${failedAtInWords(outcome.failedAt)}: ${outcome.failed}`
+        : "answers, and is reset";
 }

@@ -1,4 +1,6 @@
+import type { Failure } from "../../components/ssh/failure";
 import { commandLine } from "../commandLine";
+import { notLostInWords } from "./notLost";
 import type { Member, Survey } from "./survey";
 
 /** The decision whether a cluster can continue from one master alone. */
@@ -23,6 +25,10 @@ export interface Recovery {
  */
 export function judge(survey: Survey, from: string): Judgement {
     const members = membersOf(survey);
+    const troubled = [...survey.masters].filter((one): one is [string, Failure] => "failed" in one[1]);
+    if (troubled.length > 0) {
+        return { refusal: notLostInWords(troubled).join("\n") };
+    }
     const gone = [...survey.masters.keys()].filter((name) => name !== from).sort();
     const others = gone.filter((name) => members.has(name));
     const unreachable = gone.filter((name) => !members.has(name));
@@ -114,7 +120,5 @@ function advance(from: string, own: Member, members: Map<string, Member>, others
 }
 
 function membersOf({ masters }: Survey): Map<string, Member> {
-    return new Map(
-        [...masters].flatMap(([name, told]): [string, Member][] => ("unreachable" in told ? [] : [[name, told]])),
-    );
+    return new Map([...masters].flatMap(([name, told]): [string, Member][] => ("etcd" in told ? [[name, told]] : [])));
 }

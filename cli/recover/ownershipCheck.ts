@@ -2,6 +2,7 @@ import type { KubernetesObject } from "../../components/addons/manifest";
 import { generationOf, keyOrder } from "../../components/hostFiles/encryptionConfiguration";
 import { etcdEndpoints, lostMembers, memberEndpoint } from "../../components/hostFiles/etcdEndpoints";
 import type { Asked } from "../../components/hostReport/askHosts";
+import { type FailedAt, failedAtInWords, mayBeLost } from "../../components/ssh/failure";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import type { KeptSettings } from "../../config/newClusterDefaults";
 import type { ClusterConfig } from "../../config/schema/cluster";
@@ -30,13 +31,7 @@ export interface FoundCluster {
  * @throws Error with all reasons
  */
 export function checkedMembers(asked: Asked<Ownership>[], ids?: (string | undefined)[]): Member[] {
-    refuse(
-        asked.flatMap((host) =>
-            "silent" in host
-                ? `${host.name} does not answer: ${host.silent}\n  Start it. If it will not come back, set 'lost: true' on it.`
-                : strangerWords(host),
-        ),
-    );
+    refuse(asked.flatMap((host) => ("silent" in host ? unaskedWords(host) : strangerWords(host))));
     const members = asked as Member[];
     const first = members.find(({ role }) => role === "master") as Member;
     const known = ids ?? [idOf(members)];
@@ -54,6 +49,13 @@ export function checkedMembers(asked: Asked<Ownership>[], ids?: (string | undefi
         }),
     );
     return members;
+}
+
+function unaskedWords({ name, silent, failedAt }: { name: string; silent: string; failedAt: FailedAt }): string {
+    const advice = mayBeLost(failedAt)
+        ? "Start it, or check its address. If it will not come back, set 'lost: true' on it."
+        : "Correct that, then run this again.";
+    return `${name} ${failedAtInWords(failedAt)}: ${silent}\n  ${advice}`;
 }
 
 /**

@@ -3,7 +3,7 @@ import { findHost } from "../stack/clusterInState";
 import type { Stack } from "../stack/stack";
 import { judge } from "./judgement";
 import { nextSteps, recoveryInWords } from "./recoveryInWords";
-import { surveyOf } from "./survey";
+import { surveyOf, surveyStep } from "./survey";
 import { withoutNodes } from "./withoutNodes";
 
 /** Options of all commands that change a cluster together with its state. */
@@ -31,7 +31,7 @@ export async function recover({ from, agreed, say, stack }: RecoverOptions): Pro
     const run = (words: Omit<StepRun, "say">) => runStep({ say, ...words });
 
     say(`Checks ${hosts.map(({ name }) => name).join(", ")} …`);
-    const survey = surveyOf(cluster, await run({ hosts, step: "survey" }));
+    const survey = surveyOf(cluster, await run({ hosts, ...surveyStep }));
     const judgement = judge(survey, master.name);
     if ("refusal" in judgement) {
         throw new Error(`${judgement.refusal}\nNothing was changed.`);

@@ -50,8 +50,8 @@ export function nextSteps(from: string, { gone, wiped, unreachable }: Recovery):
 }
 
 function stateOf(told: Told): string {
-    if ("unreachable" in told) {
-        return `cannot be reached: ${told.unreachable}`;
+    if (!("etcd" in told)) {
+        return "unreachable" in told ? `cannot be reached: ${told.unreachable}` : told.failed;
     }
     switch (told.etcd) {
         case "healthy":

@@ -1,3 +1,4 @@
+import { type Failure, mayBeLost } from "../../components/ssh/failure";
 import type { Outcome } from "../hostSteps";
 import type { ClusterInState } from "../stack/clusterInState";
 
@@ -14,8 +15,11 @@ export interface Member {
     index: number;
 }
 
-/** The report of a host, or the reason why it cannot be reached. */
-export type Told = Member | { unreachable: string };
+/** The report of a host, the reason why it cannot be reached, or why one that may run has given no report. */
+export type Told = Member | { unreachable: string } | Failure;
+
+/** The step that asks a host. */
+export const surveyStep = { step: "survey", report: /^etcd=/m };
 
 /** The state of a cluster before its recovery. */
 export interface Survey {
@@ -40,7 +44,7 @@ export function surveyOf(cluster: ClusterInState, outcomes: Map<string, Outcome>
 
 function toldBy(outcome: Outcome): Told {
     if ("failed" in outcome) {
-        return { unreachable: outcome.failed };
+        return mayBeLost(outcome.failedAt) ? { unreachable: outcome.failed } : outcome;
     }
     const values = new Map(pairsOf(outcome.stdout));
     return {

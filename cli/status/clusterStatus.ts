@@ -1,8 +1,15 @@
 import type { Role } from "../../components/hostFiles/hostSettings";
 import type { WantedNode } from "../../components/hostFiles/places";
 import type { AskedHost } from "../../components/hostReport/askHosts";
-import { type Difference, type HostAnswer, type NodeAnswer, wordsOf } from "../../components/hostReport/hostAnswer";
+import {
+    type Difference,
+    type HostAnswer,
+    type NodeAnswer,
+    parseAnswer,
+    wordsOf,
+} from "../../components/hostReport/hostAnswer";
 import { nodeDifferences } from "../../components/hostReport/nodeDifferences";
+import type { FailedAt } from "../../components/ssh/failure";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { type NetworkPart, type PodNetwork, podNetworkOf } from "../podNetwork";
 
@@ -33,8 +40,12 @@ export interface HostStatus {
     name: string;
     role: Role;
     address: string;
-    /** Why the host did not answer over SSH. */
+    /** Why the host has given no report, or only a part of it. */
     silent?: string;
+    /** Set together with `silent`. */
+    failedAt?: FailedAt;
+    /** What is wrong with the machine, for example a full disk. */
+    troubles?: HostAnswer["troubles"];
     /** "interrupted": `kubeadm init` or `kubeadm join` was interrupted. A load balancer has joined once it is installed. */
     membership?: "joined" | "interrupted" | "none";
     /** The host's Node; undefined if there is none, or if no API server answers. */
@@ -93,7 +104,7 @@ export interface LoadBalancerStatus {
 
 /** Combines the answers of all hosts. */
 export function statusOf(stack: string, plan: ClusterPlan, asked: AskedHost[], now = Date.now()): ClusterStatus {
-    const answers = asked.flatMap((host) => ("answer" in host ? [host.answer] : []));
+    const answers = asked.flatMap((host) => answerOf(host) ?? []);
     const nodes = answers.find((answer) => answer.nodes.length > 0)?.nodes ?? [];
     const throughEndpoint = answers.flatMap(({ facts }) => facts.endpoint ?? []);
     const casEnd = answers.flatMap(({ facts }) => facts["cas-end"] || []).sort()[0];
@@ -127,24 +138,30 @@ export function networkParts({ podNetwork }: ClusterStatus): NetworkPart[] {
 /** Names of all etcd members. One that has never started has no name. */
 function membersOf(answers: HostAnswer[]): string[] {
     const [listed] = answers.flatMap(({ facts }) => facts["etcd-members"] || []);
-    const { members = [] } = listed?.startsWith("{") ? JSON.parse(listed) : {};
-    return members.map(({ name }: { name?: string }) => name || "(without a name)");
+    const { members = [] } = objectIn<{ members: { name?: string }[] }>(listed);
+    return members.map(({ name }) => name || "(without a name)");
+}
+
+function answerOf(host: AskedHost): HostAnswer | undefined {
+    return "answer" in host ? host.answer : host.partial;
 }
 
 function hostStatusOf(host: AskedHost, nodes: NodeAnswer[]): HostStatus {
     const { name, role, address } = host;
     const node = nodes.find((one) => one.name === name);
-    const common = { name, role, address, ...(node && host.node && { node: nodeStatusOf(node, host.node) }) };
-    if ("silent" in host) {
-        return { ...common, silent: host.silent, stoppedUnits: [], disabledUnits: [], faults: [], differences: [] };
-    }
-    const { facts } = host.answer;
+    const answer = answerOf(host) ?? parseAnswer("");
+    const { facts, troubles, nextBoot, faults, differences } = answer;
     return {
-        ...common,
+        name,
+        role,
+        address,
+        ...(node && host.node && { node: nodeStatusOf(node, host.node) }),
+        ...("silent" in host && { silent: host.silent, failedAt: host.failedAt }),
+        ...(troubles && { troubles }),
         ...(facts.membership && { membership: facts.membership as HostStatus["membership"] }),
         ...(facts["api-server"] && { apiServerReady: facts["api-server"] === "200" }),
         ...(facts.endpoint && { endpointReady: facts.endpoint === "200" }),
-        ...(facts["etcd-health"] !== undefined && { etcd: etcdOf(host.answer) }),
+        ...(facts["etcd-health"] !== undefined && { etcd: etcdOf(answer) }),
         ...(facts.backends !== undefined && {
             loadBalancer: {
                 backends: wordsOf(facts.backends),
@@ -156,9 +173,9 @@ function hostStatusOf(host: AskedHost, nodes: NodeAnswer[]): HostStatus {
         ...(facts["certificates-end"] && { certificatesEnd: dateOf(facts["certificates-end"]) }),
         stoppedUnits: wordsOf(facts.stopped),
         disabledUnits: wordsOf(facts.disabled),
-        ...(host.answer.nextBoot && { nextBoot: host.answer.nextBoot }),
-        faults: host.answer.faults,
-        differences: host.answer.differences,
+        ...(nextBoot && { nextBoot }),
+        faults,
+        differences,
         ...(facts.reboot !== undefined && { reboot: wordsOf(facts.reboot) }),
     };
 }
@@ -170,7 +187,7 @@ function nodeStatusOf(node: NodeAnswer, wanted: WantedNode): NodeStatus {
 
 /** Source: https://etcd.io/docs/v3.6/metrics/; etcd's /health, `reason` */
 function etcdOf({ facts }: HostAnswer): EtcdStatus {
-    const { health, reason } = JSON.parse(facts["etcd-health"] || "{}");
+    const { health, reason } = objectIn<{ health: string; reason: string }>(facts["etcd-health"]);
     const slow = health === undefined && facts.etcd_server_has_leader !== undefined;
     return {
         answers: health !== undefined || slow,
@@ -182,6 +199,15 @@ function etcdOf({ facts }: HostAnswer): EtcdStatus {
         ...(health !== "true" && reason && { alarm: reason }),
         snapshotFailed: (facts["snapshot-result"] ?? "success") !== "success",
     };
+}
+
+/** An etcd in trouble may answer with plain text, or stop in the middle. */
+function objectIn<Fields>(json = ""): Partial<Fields> {
+    try {
+        return { ...JSON.parse(json) };
+    } catch {
+        return {};
+    }
 }
 
 /** @param seconds since 1970 */

@@ -1,3 +1,4 @@
+import { failedAtInWords } from "../../components/ssh/failure";
 import type { Finding } from "../findings";
 import { findingsInWords, worstOf } from "../findings";
 import type { NetworkPart } from "../podNetwork";
@@ -68,9 +69,9 @@ function etcdInWords({ answers, hasLeader, isLeader, size }: EtcdStatus): string
 }
 
 /** The state of a host in a few words. */
-export function stateOf({ silent, role, loadBalancer, node, membership }: HostStatus): string {
-    if (silent !== undefined) {
-        return "does not answer";
+export function stateOf({ failedAt, role, loadBalancer, node, membership }: HostStatus): string {
+    if (failedAt) {
+        return failedAtInWords(failedAt);
     }
     if (membership === "none") {
         return role === "load-balancer" ? "not installed" : "not joined";

@@ -1,4 +1,5 @@
 import { differenceInWords } from "../../components/hostReport/hostAnswer";
+import { failedAtInWords } from "../../components/ssh/failure";
 import { commandLine } from "../commandLine";
 import { fullEtcd } from "../etcdQuota";
 import type { Finding } from "../findings";
@@ -74,10 +75,16 @@ function lacksQuorum({ hosts, endpointReady }: ClusterStatus): boolean {
 }
 
 function hostProblems(host: HostStatus, status: ClusterStatus, now: number): Finding[] {
-    const { silent, membership, faults, reboot, certificatesEnd, etcd, loadBalancer } = host;
-    if (silent !== undefined) {
-        return [red(`does not answer: ${silent}`, adviceFor(silent, host, status))];
-    }
+    const { silent = "", failedAt, membership, troubles = [] } = host;
+    return [
+        ...troubles,
+        ...(failedAt ? [red(`${failedAtInWords(failedAt)}: ${silent}`, adviceFor(silent, host, status))] : []),
+        ...(failedAt && !membership ? [] : reportedProblems(host, status, now)),
+    ];
+}
+
+function reportedProblems(host: HostStatus, status: ClusterStatus, now: number): Finding[] {
+    const { membership, faults, reboot, certificatesEnd, etcd, loadBalancer } = host;
     if (membership === "none") {
         return [
             host.node
@@ -235,16 +242,22 @@ function balancerProblems({ backends, down, forwards }: LoadBalancerStatus, { ho
 }
 
 /** Only a host that is off may be lost: `lost: true` removes its etcd member, which needs a quorum. */
-function adviceFor(reason: string, { node }: HostStatus, status: ClusterStatus): string {
+function adviceFor(reason: string, { node, failedAt }: HostStatus, status: ClusterStatus): string {
     const [silence] = reason.split(" (the host said: "); // a banner can have any words
     if (/waiting for handshake|timed out during banner exchange|did not finish/.test(silence)) {
         return "it accepts connections, but is slow: look at its load, disk and network, then run this again";
+    }
+    if (failedAt === "command") {
+        return "the SSH login works: correct this error on the host, then run this again";
+    }
+    if (failedAt !== "connection") {
+        return "check login, host key and sudo, and /var/log/auth.log on this host";
     }
     if (/ECONNREFUSED|Connection refused/.test(silence)) {
         return "it refuses connections: check its SSH server, the port and the firewall";
     }
     if (!/E(HOST|NET)UNREACH|ETIMEDOUT|timed out|No route to host|did not (answer|reach)/.test(silence)) {
-        return "check login, host key and sudo, and /var/log/auth.log on this host";
+        return "check its address, its SSH server and the network to it";
     }
     if (lacksQuorum(status)) {
         return "switch it on, or check the network to it";

@@ -1,4 +1,5 @@
 import type { Place } from "../hostFiles/places";
+import type { FailedAt } from "../ssh/failure";
 import { HostRunner } from "../ssh/hostRunner";
 import { lookWith, withLibraries } from "../ssh/hostScripts";
 import { loginSeconds } from "../ssh/loginFailure";
@@ -11,11 +12,20 @@ export interface Question<Answer> {
     script: string;
     /** The script and the files that it reads, below hosts/. */
     scripts: string[];
+    /** Matches the first line of each answer. */
+    report?: RegExp;
     parse(stdout: string): Answer;
 }
 
+interface Unanswered<Answer> {
+    silent: string;
+    failedAt: FailedAt;
+    /** What the script has reported before it failed. */
+    partial?: Answer;
+}
+
 /** A host of the configuration, with its answer or the reason why there is none. */
-export type Asked<Answer> = Omit<Place, "settings"> & ({ answer: Answer } | { silent: string });
+export type Asked<Answer> = Omit<Place, "settings"> & ({ answer: Answer } | Unanswered<Answer>);
 export type AskedHost = Asked<HostAnswer>;
 
 /** A host that is up answers much sooner, also through a bastion. PAM's session and sudo can be as slow as a login. */
@@ -29,26 +39,33 @@ export const clusterScripts: string[] = ["cluster.sh", "nodes.template", "pods.t
 /** Asks for the state of a host. */
 export const state: Question<HostAnswer> = {
     script: "status/status.sh",
-    scripts: withLibraries([...clusterScripts, "status/status.sh"]),
+    scripts: withLibraries([...clusterScripts, "status/disks.sh", "status/status.sh"]),
+    report: /^fact\tmembership\t/m,
     parse: parseAnswer,
 };
 
 /** Asks hosts over SSH. Those that do not answer are in the result, too. */
 export async function askHosts<Answer>(
-    { script, scripts, parse }: Question<Answer>,
+    { script, scripts, report, parse }: Question<Answer>,
     places: Place[],
     loginOf: (name: string) => Login | undefined,
 ): Promise<Asked<Answer>[]> {
-    const commands = places.map(({ name, settings }) => ({ ...loginOf(name), ...lookWith(script, scripts, settings) }));
+    const commands = places.map(({ name, settings }) => ({
+        ...loginOf(name),
+        ...lookWith(script, scripts, settings),
+        report,
+    }));
     const outcomes = await runOnHosts(commands, { runner: new HostRunner(timeouts) });
     return places.map(({ settings: _, ...place }, index) => {
         const outcome = outcomes[index];
         try {
-            return "failed" in outcome
-                ? { ...place, silent: outcome.failed }
-                : { ...place, answer: parse(outcome.stdout) };
+            if ("stdout" in outcome) {
+                return { ...place, answer: parse(outcome.stdout) };
+            }
+            const { failed, failedAt, partial } = outcome;
+            return { ...place, silent: failed, failedAt, ...(partial && { partial: parse(partial) }) };
         } catch (error) {
-            return { ...place, silent: (error as Error).message };
+            return { ...place, silent: (error as Error).message, failedAt: "command" };
         }
     });
 }

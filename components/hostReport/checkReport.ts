@@ -1,3 +1,4 @@
+import type { FailedAt } from "../ssh/failure";
 import type { TimedOutcome } from "../ssh/runOnHosts";
 import type { Finding } from "./finding";
 
@@ -15,16 +16,26 @@ export interface HostReport {
     roundTrips: { host: string; milliseconds: number }[];
     /** Hosts that packets of this size do not reach. */
     lost: { host: string; bytes: number }[];
-    /** Seconds by which its clock is ahead of this machine's. Undefined if the host was not reached. */
+    /** Seconds by which its clock is ahead of this machine's. Undefined if the check has not come to its end. */
     ahead?: number;
+    /** Where the check has failed, if it has. */
+    failedAt?: FailedAt;
 }
+
+const advice: Record<FailedAt, string> = {
+    connection: "check its address and port, and that it runs",
+    "host-key": "check its address and its host key",
+    login: "check its user, key and sudo; if the login is only slow, look at its load",
+    command: "the SSH login works: correct this error on the host, then run this again",
+};
 
 export function reportOf(name: string, outcome: TimedOutcome): HostReport {
     const report: HostReport = { name, findings: [], facts: {}, taken: [], unreached: [], roundTrips: [], lost: [] };
     if ("failed" in outcome) {
-        const words = `could not be checked: ${outcome.failed}`;
-        report.findings.push({ level: "red", words, advice: "check its address, user and key" });
-        return report;
+        const { failed, failedAt, partial } = outcome;
+        const { ahead: _, findings, ...begun } = reportOf(name, { stdout: partial ?? "", ended: 0 });
+        const words = `could not be checked${partial ? " to the end" : ""}: ${failed}`;
+        return { ...begun, findings: [...findings, { level: "red", words, advice: advice[failedAt] }], failedAt };
     }
     for (const line of outcome.stdout.split("\n")) {
         const [kind, one, other = ""] = line.split("\t");

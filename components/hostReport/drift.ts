@@ -18,7 +18,10 @@ const restoredOnMasters =
 const needed = /\/(etcd|kube-apiserver)\.yaml$|\.conf$/;
 
 /** Compares a host with what the steps have set up, and with the configuration of its Node. */
-export function driftOf({ facts, faults, differences, nodes }: HostAnswer, host: HostStateInputs): Drift {
+export function driftOf(
+    { facts, faults, troubles = [], differences, nodes }: HostAnswer,
+    host: HostStateInputs,
+): Drift {
     const own = nodes.find(({ name }) => name === host.name);
     if (facts.membership !== "joined" || (host.settings.includes("RESET='yes'") && host.node && !own)) {
         return { undone: [], left: ["is not a part of the cluster"] };
@@ -35,6 +38,7 @@ export function driftOf({ facts, faults, differences, nodes }: HostAnswer, host:
             ...differences.filter(isUndone).map(differenceInWords),
         ],
         left: [
+            ...troubles.filter(({ level }) => level === "red").map(({ words }) => words),
             ...(own && host.node ? labelDifferences(own, host.node) : []),
             ...[
                 ...differences.filter((one) => !isUndone(one)).map(differenceInWords),

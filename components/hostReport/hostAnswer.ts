@@ -1,9 +1,13 @@
+import type { Finding, Level } from "./finding";
+
 /** What a host said (hosts/status/status.sh). */
 export interface HostAnswer {
     /** By key: membership, stopped, reboot, backends, etcd-health, etcd_server_is_leader, api-server … */
     facts: Record<string, string>;
     /** What could not be read on the host. */
     faults: { words: string; advice: string }[];
+    /** What is wrong with the machine, and no step repairs: a full disk, a missing program. Undefined if there is nothing. */
+    troubles?: Finding[];
     /** What the next boot would break. Undefined if there is nothing. */
     nextBoot?: { words: string; advice: string }[];
     /** Settings that differ from what the steps have set up: files, kernel settings, programs. */
@@ -70,6 +74,11 @@ export function parseAnswer(stdout: string): HostAnswer {
             answer.facts[name] = value;
         } else if (kind === "fault") {
             answer.faults.push({ words: name, advice: value });
+        } else if (kind === "trouble") {
+            answer.troubles = [
+                ...(answer.troubles ?? []),
+                { level: name as Level, words: value, advice: rest[0] ?? "" },
+            ];
         } else if (kind === "yellow") {
             answer.nextBoot = [...(answer.nextBoot ?? []), { words: name, advice: value }];
         } else if (kind === "node") {

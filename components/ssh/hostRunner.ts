@@ -1,7 +1,8 @@
 import { setMaxListeners } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Client } from "ssh2";
-import { adviceOn, loginSeconds, RefusedLogin } from "./loginFailure";
+import type { FailedAt } from "./failure";
+import { adviceOn, loginSeconds, NoLogin, RefusedLogin } from "./loginFailure";
 import { UnusableKey } from "./loginKey";
 import { mayWorkWithoutOpenSsh, needsOpenSsh, startWithOpenSsh } from "./openSsh";
 import {
@@ -24,8 +25,12 @@ const pauses = { first: 100, longest: 5_000 };
  */
 const refusedLogins = 4;
 
-/** The host was not reached, so the command did not begin. */
+/** There was no login, so the command did not begin. */
 export class NotReached extends Error {
+    get failedAt(): FailedAt {
+        return failedAtOf(this.cause as Error);
+    }
+
     /** Whether the host or its bastion runs, but has refused the last login. */
     get isRefused(): boolean {
         return this.cause instanceof RefusedLogin;
@@ -117,6 +122,7 @@ export class HostRunner {
         const { host, dialErrorLimit: limit = 10 } = to;
         const { signal } = this.cancelling;
         let refused = 0;
+        let answer: Error | undefined;
         for (let failures = 1, pause = pauses.first; ; failures++, pause = Math.min(pause * 1.5, pauses.longest)) {
             try {
                 signal.throwIfAborted();
@@ -125,11 +131,15 @@ export class HostRunner {
                 const reason = reasonOf(error);
                 const isRefused = error instanceof RefusedLogin;
                 refused += isRefused ? error.logins : 0;
+                answer = error instanceof NoLogin ? error : answer;
                 if (error instanceof UnusableKey || signal.aborted || failures > limit || refused >= refusedLogins) {
                     const attempts = failures > 1 ? ` in ${failures} attempts` : "";
-                    throw new NotReached(`${host} was not reached${attempts}: ${reason}${adviceOn(reason)}`, {
-                        cause: error,
-                    });
+                    // A host that has answered is not dead: it may block this machine now.
+                    const cause = answer ?? (error as Error);
+                    const what =
+                        failedAtOf(cause) === "login" ? `the login to ${host} has failed` : `${host} was not reached`;
+                    const reasons = cause === error ? reason : `${cause.message}; then: ${reason}`;
+                    throw new NotReached(`${what}${attempts}: ${reasons}${adviceOn(reasons)}`, { cause });
                 }
                 listener.retries?.(`${host} is not reached yet (attempt ${failures} of ${limit + 1}): ${reason}`);
                 // As long as for connections that fail, but with fewer attempts.
@@ -148,6 +158,17 @@ export class HostRunner {
         });
         return Promise.race([result, cancelled]).finally(() => waiting.abort());
     }
+}
+
+/** The words are those of sshClient.ts, of ssh2 and of OpenSSH's client. A bastion's key says nothing about the host. */
+function failedAtOf(error: Error): FailedAt {
+    if (error instanceof NoLogin || error instanceof UnusableKey) {
+        return "login";
+    }
+    if (!/host key mismatch|no matching host key|Host key verification failed/.test(error.message)) {
+        return "connection";
+    }
+    return error.message.startsWith("the bastion ") ? "login" : "host-key";
 }
 
 /** The pauses are `limit` seconds on average. The first one is short, because a boot usually refuses logins only briefly. */

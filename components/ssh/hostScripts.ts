@@ -53,17 +53,20 @@ export function hostScripts(names: string[]): Promise<string> {
     return archive;
 }
 
+// A minimal installation of the RHEL family has no tar, but dnf's Python.
+const python = "cat >new.tgz && python3 -W ignore -m tarfile -e new.tgz new && rm new.tgz";
+const extract = `if command -v tar >/dev/null; then tar -xzC new; else ${python}; fi`;
+
+/** Shell command that unpacks the scripts in $s into the working folder. */
+const unpackHere = `rm -rf new && mkdir new && echo "$s" | base64 -d | ${extract} && cp -rlf new/. . && rm -r new`;
+
 /**
  * Shell command that unpacks the scripts, stdin's first line, into a folder on the host. It replaces each file
  * atomically, because another step may read the scripts at the same time.
  * @param around adds commands that run in the folder, under the same lock
  */
 export function unpackInto(folder: string, around = (unpack: string): string => unpack): string {
-    // A minimal installation of the RHEL family has no tar, but dnf's Python.
-    const python = "cat >new.tgz && python3 -W ignore -m tarfile -e new.tgz new && rm new.tgz";
-    const extract = `if command -v tar >/dev/null; then tar -xzC new; else ${python}; fi`;
-    const unpack = `rm -rf new && mkdir new && echo "$s" | base64 -d | ${extract} && cp -rlf new/. . && rm -r new`;
-    return `read -r s && mkdir -p ${folder} && (cd ${folder} && flock 9 && ${around(unpack)}) 9<${folder}`;
+    return `read -r s && mkdir -p ${folder} && (cd ${folder} && flock 9 && ${around(unpackHere)}) 9<${folder}`;
 }
 
 /** Shell command that runs a step with the scripts that the host has. */
@@ -80,7 +83,7 @@ export function unpackAndRun(step: string): string {
 
 /**
  * Command and stdin that run a script which changes nothing. The scripts are in a temporary folder on the host while it
- * runs.
+ * runs, and so are its temporary files. That folder is in memory if possible, because the disk may be full or read-only.
  * @param scripts the script and its libraries
  * @param input stdin of the script
  */
@@ -89,9 +92,16 @@ export function lookWith(
     scripts: string[],
     input: string,
 ): { command: string; stdin: Promise<string> } {
-    const folder = 'd=$(mktemp -d) && trap "rm -rf $d" EXIT';
+    const commands = [
+        'd=; clean() { rm -rf "$d"; }; trap clean EXIT',
+        `into() { clean; d=$(mktemp -d "$@") && (cd "$d" && ${unpackHere}); }`,
+        "read -r s",
+        "{ into -p /run || into -p /dev/shm; } 2>/dev/null || into || exit",
+        "echo", // a startup file of the login shell may have printed half a line
+        `TMPDIR=$d bash "$d/${script}"`,
+    ];
     return {
-        command: `sh -c '${folder} && ${unpackInto("$d")} && bash $d/${script}'`,
+        command: `sh -c '${commands.join("; ")}'`,
         stdin: hostScripts(scripts).then((archive) => `${archive}\n${input}`),
     };
 }

@@ -1,8 +1,11 @@
 /** Seconds from an open TCP connection until the end of the login, in all commands. DNS, LDAP or an agent can be slow. */
 export const loginSeconds = 30;
 
+/** An SSH server runs at the address, but there was no login: it is too slow, or it turns the connection away. */
+export class NoLogin extends Error {}
+
 /** A login that has failed after the key exchange. The host counts that as a failed login, whatever it says. */
-export class RefusedLogin extends Error {
+export class RefusedLogin extends NoLogin {
     /** Number of logins that the host has refused in this attempt. */
     logins = 1;
 }

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { isAuthorities } from "../../config/ssh/knownHosts";
 import { agentOf, type Connection, hopsOf } from "./connection";
-import { lastWords, RefusedLogin, silentFailure, withGreeting } from "./loginFailure";
+import { lastWords, NoLogin, RefusedLogin, silentFailure, withGreeting } from "./loginFailure";
 import { loginKeyOf, unlockedKey } from "./loginKey";
 import { begun, certificatesInAgent, OpenSshFiles } from "./openSshFiles";
 import { isCertificate, keysOfAgent, startAgent } from "./sshAgent";
@@ -101,6 +101,7 @@ function run(files: OpenSshFiles, command: string, stdin: string, listener: List
     let [stdout, greeting, last] = ["", "", ""];
     let isBegun = false;
     ssh.stdout.setEncoding("utf8").on("data", (text: string) => (stdout += text));
+    ssh.stdout.on("data", (text: string) => listener.read?.(text));
     const loggedIn = new Promise<void>((resolve, reject) => {
         const lines = new Lines((line) => {
             if (isBegun) {
@@ -141,9 +142,13 @@ function failureOf(hops: Connection[], files: OpenSshFiles, otherwise: string, g
     const logs = hops.map((_, index) => files.logOf(index));
     const index = logs.map((log) => complaintsIn(log) !== "").lastIndexOf(true);
     const where = index > 0 ? `the bastion ${hops[index].host}: ` : "";
-    const reason = withGreeting(index < 0 ? otherwise : where + complaintsIn(logs[index]), greeting);
+    const complaint = index < 0 ? otherwise : where + complaintsIn(logs[index]);
     const isRefused = logs.some((log) => log.includes("SSH2_MSG_NEWKEYS received") && !authenticated.test(log));
-    return isRefused ? new RefusedLogin(reason) : new Error(reason);
+    // Behind a bastion, a host that is off times out with the same words. So the log must show a sign of the host itself.
+    const isSlow =
+        /timed out|did not finish/.test(complaint) && /Connection established|Remote protocol version/.test(logs[0]);
+    const isTurnedAway = logs[0].includes("kex_exchange_identification: banner line");
+    return new (isRefused ? RefusedLogin : isSlow || isTurnedAway ? NoLogin : Error)(withGreeting(complaint, greeting));
 }
 
 /** Leaves out the progress, the advice on our temporary known_hosts file, and all that has not prevented the login. */

@@ -3,7 +3,7 @@ import { type AnyAuthMethod, Client, type ClientChannel, type ConnectConfig } fr
 import { hostAndPortOf } from "../../config/schema/formats";
 import { fingerprint, parseHostKey, usableTypes } from "../../config/schema/hostKey";
 import { agentOf, type Connection } from "./connection";
-import { RefusedLogin, silentFailure, withGreeting } from "./loginFailure";
+import { NoLogin, RefusedLogin, silentFailure, withGreeting } from "./loginFailure";
 import { loginKeyOf } from "./loginKey";
 
 export type { Connection };
@@ -22,6 +22,8 @@ export interface Patience {
 export interface Listener {
     /** Receives each line of stderr. */
     hear?(line: string): void;
+    /** Receives stdout, in pieces. */
+    read?(text: string): void;
 }
 
 /** A command that runs on a host. */
@@ -124,7 +126,7 @@ export class SshClient {
             return known;
         }
         const connected = this.connect(connection).catch((error: NodeJS.ErrnoException) => {
-            const Kind = error instanceof RefusedLogin ? RefusedLogin : Error;
+            const Kind = error instanceof RefusedLogin ? RefusedLogin : error instanceof NoLogin ? NoLogin : Error;
             throw new Kind(`the bastion ${connection.host}: ${error.message || error.code}`);
         });
         this.bastions.set(key, connected);
@@ -155,7 +157,11 @@ function open(config: ConnectConfig): Promise<Client> {
     return new Promise((resolve, reject) => {
         let hasKeys = false;
         let greeting = "";
-        const fail = (words: string) => reject(new (hasKeys ? RefusedLogin : Error)(withGreeting(words, greeting)));
+        // A tunnel to a machine that is off also accepts a connection, but closes it without a word.
+        const fail = (words: string, isSlow = false): void => {
+            const Kind = hasKeys ? RefusedLogin : isSlow || greeting.trim() ? NoLogin : Error;
+            reject(new Kind(withGreeting(words, greeting)));
+        };
         client
             .on("handshake", () => {
                 hasKeys = true;
@@ -166,7 +172,7 @@ function open(config: ConnectConfig): Promise<Client> {
             .on("error", (error) => {
                 // After a refusal of the SSH agent, the client tries the next key.
                 if (error.level !== "agent") {
-                    fail(error.message);
+                    fail(error.message, error.level === "client-timeout");
                 }
             });
         client.on("close", () => fail("the host closed the connection before the login"));
@@ -198,6 +204,7 @@ export function execute(client: Client, command: string, stdin: string, listener
                 listener.hear?.(line);
             });
             channel.setEncoding("utf8").on("data", (text: string) => (stdout += text));
+            channel.on("data", (text: string) => listener.read?.(text));
             channel.stderr.setEncoding("utf8").on("data", (text: string) => lines.add(text));
             channel.on("close", (status?: number | null) => {
                 lines.end();

@@ -16,7 +16,8 @@
 #   round-trip NAME MILLISECONDS
 #   lost NAME BYTES         packets of that size do not arrive
 #   time SECONDS            since 1970; the last line
-set -euo pipefail
+set -Eeuo pipefail
+trap '[ "$BASHPID" != $$ ] || echo "the check has stopped at: $BASH_COMMAND" >&2' ERR
 here=$(dirname "$(readlink -f "$0")")
 readonly here
 export LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
@@ -39,12 +40,13 @@ export NODE_NAME
 . "$STEP_LIB/packages/manager.sh"
 . "$STEP_LIB/packages/$package_manager-repositories.sh"
 . "$STEP_LIB/system/firewall.sh"
+. "$here/../status/disks.sh"
 . "$here/network.sh"
 . /dev/stdin
 
 tell_facts() {
   fact system "$(. /etc/os-release && echo "$PRETTY_NAME"), $(uname -m)"
-  fact size "$(nproc) CPUs, $(awk '$1 == "MemTotal:" { printf "%.0f", $2 / 1048576 }' /proc/meminfo) GiB, $(df --output=avail --block-size=1G /var/lib | tail -n 1 | tr -d ' ') GiB free"
+  fact size "$(nproc) CPUs, $(awk '$1 == "MemTotal:" { printf "%.0f", $2 / 1048576 }' /proc/meminfo) GiB, $(timeout --signal=KILL 3 df --output=avail --block-size=1G /var/lib | tail -n 1 | tr -d ' ') GiB free"
   fact cluster-id "$(cat "$cluster_id_folder/$([ "$ROLE" = load-balancer ] && echo load-balancer || echo node)" 2>/dev/null || true)"
   # A node can be the load balancer, too.
   if [ "$ROLE" != load-balancer ]; then
@@ -104,13 +106,17 @@ sources() {
 check_disk_of_etcd() {
   local folder=/var/lib/etcd file i start slow times=()
   if [ ! -d "$folder" ]; then folder=/var/lib; fi
-  file=$(mktemp "$folder/.kubeadm-ha-check.XXXXXX")
+  file=$folder/.kubeadm-ha-check.$$
   for ((i = 0; i < 100; i++)); do
     start=${EPOCHREALTIME/./}
-    dd if=/dev/zero of="$file" bs=2300 count=1 conv=notrunc,fdatasync status=none
+    dd if=/dev/zero of="$file" bs=2300 count=1 conv=notrunc,fdatasync status=none 2>"$STEP_LOG" || break
     times+=($((${EPOCHREALTIME/./} - start)))
   done
-  rm -f "$file"
+  rm -f "$file" 2>/dev/null || true
+  if [ "$i" != 100 ]; then
+    finding red "etcd could not write to $folder: $(sed -n '$s/.*: //p' "$STEP_LOG")" "see 'df' and 'dmesg' on this host"
+    return
+  fi
   slow=$(printf '%s\n' "${times[@]}" | sort --numeric-sort | sed -n 99p)
   fact fsync "$((slow / 1000)) ms"
   [ "$slow" -le 12000 ] || finding yellow "99 of 100 writes reach the disk within $((slow / 1000)) ms, but etcd needs 10 ms" "use an SSD, or a dedicated disk for /var/lib/etcd"
@@ -144,6 +150,7 @@ tell_api_servers() {
   fact balanced-to "$(for i in {1..12}; do api_server_at "$ENDPOINT" & done | sort -u | paste -sd ' ')"
 }
 
+check_disks
 tell_facts
 check_sudo_log
 if [ "$ROLE" = load-balancer ]; then

@@ -31,6 +31,7 @@ encryption_provider() {
   [ -z "$file" ] || sed -n '/providers:/,$p' "$file" | sed -nE 's/^ *- *([a-z]+):.*/\1/p' | head -n 1
 }
 
+printf 'fact\trole\t%s\n' "$ROLE"
 if [ "$ROLE" = load-balancer ]; then exit 0; fi
 print_files $kubernetes/{manifests/*.yaml,*.conf,pki} /etc/cni/net.d -type f
 print_files $kubernetes/pki -maxdepth 0

@@ -5,9 +5,11 @@
 # Prints lines with fields separated by tabs:
 #   fact KEY VALUE
 #   fault WORDS ADVICE                               what could not be read on this host
+#   trouble red|yellow WORDS ADVICE                  what is wrong with the machine, and no step repairs
 #   yellow WORDS ADVICE                              what the next boot would break
 #   node …, workload …, pod …                        from this master's API server: see cluster.sh
 #   changed|missing|new SETTING                      differs from what the steps have set up
+# If it is cut short, the lines so far count. So a fact that stands for a group of facts is the last of them.
 set -uo pipefail
 here=$(dirname "$(readlink -f "$0")")
 readonly here
@@ -28,6 +30,7 @@ export ETCD=${ETCD:-external}
 . "$STEP_LIB/node/next-boot.sh"
 . "$STEP_LIB/packages/manager.sh"
 . "$here/cluster.sh"
+. "$here/disks.sh"
 
 exec 3>&1
 
@@ -36,6 +39,20 @@ exec 3>&1
 die() {
   printf 'fault\t%s\t%s\n' "$1" "${2:-}" >&3
   exit 1
+}
+
+trouble() { printf 'trouble\t%s\n' "$(finding red "$@")"; }
+
+# Prints the last line that a program has written to the log, in parentheses.
+last_words() { tail -n 1 "$STEP_LOG" | tr '\t' ' ' | sed -n 's/..*/ (&)/p'; }
+
+# has_programs NAME…: without them, a healthy etcd or API server would seem not to answer.
+has_programs() {
+  local program missing=()
+  for program in "$@"; do command -v "$program" >/dev/null || missing+=("$program"); done
+  [ "${#missing[@]}" != 0 ] || return 0
+  trouble "its report is incomplete, because it lacks ${missing[*]}" "install that on this host"
+  return 1
 }
 
 membership() {
@@ -52,10 +69,14 @@ membership() {
 
 # A service that ends again and again is "activating (auto-restart)".
 tell_units() {
-  local units=(containerd kubelet)
+  local shown units=(containerd kubelet)
   if [ "$ROLE" = load-balancer ]; then units=(kubeadm-ha-load-balancer kubeadm-ha-health-check ${VIRTUAL_IP:+kubeadm-ha-virtual-ip}); fi
   if [ "${SNAPSHOTS_KEPT:-0}" != 0 ]; then units+=(kubeadm-ha-snapshot.timer); fi
-  systemctl show --property=Id,ActiveState,SubState,UnitFileState "${units[@]}" | awk -v RS= -F '\n' '
+  shown=$(timeout 10 systemctl show --property=Id,ActiveState,SubState,UnitFileState "${units[@]}" 2>"$STEP_LOG") || {
+    trouble "systemd does not tell which services run$(last_words)" "see 'systemctl status' and 'dmesg' on this host"
+    return
+  }
+  echo "$shown" | awk -v RS= -F '\n' '
     {
       for (i = 1; i <= NF; i++) { split($i, pair, "="); state[pair[1]] = pair[2] }
       sub(/\.service$/, "", state["Id"])
@@ -77,10 +98,10 @@ status_of() { curl --silent --insecure --noproxy '*' --max-time 3 --output /dev/
 tell_balancer() {
   local backend backends
   backends=$(back_ends_of "$nginx_conf" | paste -sd ' ')
-  fact backends "$backends"
   fact backends-down "$(for backend in $backends; do [ "$(status_of "$backend")" = 200 ] || echo "$backend" & done | sort | paste -sd ' ')"
   fact forwards "$(status_of "127.0.0.1:$(own_port)")"
   if [ -n "${VIRTUAL_IP:-}" ] && has_address "$VIRTUAL_IP"; then fact virtual-ip yes; fi
+  fact backends "$backends"
 }
 
 # The lock is free if the step was killed.
@@ -100,11 +121,11 @@ of_own_role() {
 
 tell_member() {
   [ -e "$etcd_manifest" ] || return 0
+  raft_metrics | sed -En 's/^(etcd_server_(has_leader|is_leader|quota_backend_bytes)|etcd_mvcc_db_total_size_in_bytes) (.*)/fact\t\1\t\3/p'
   fact etcd-health "$(ask_member health)"
   fact etcd-members "$(members)"
   fact snapshot "$(list_snapshots | grep -o 'taken=[^[:space:]]*' | cut -d= -f2 | sort | tail -n 1)"
-  fact snapshot-result "$(systemctl show --property Result --value kubeadm-ha-snapshot)"
-  raft_metrics | sed -En 's/^(etcd_server_(has_leader|is_leader|quota_backend_bytes)|etcd_mvcc_db_total_size_in_bytes) (.*)/fact\t\1\t\3/p'
+  fact snapshot-result "$(timeout 3 systemctl show --property Result --value kubeadm-ha-snapshot || echo success)" # else see tell_units
 }
 
 # Prints all members as JSON. Source: https://etcd.io/docs/v3.6/dev-guide/api_grpc_gateway/
@@ -125,12 +146,12 @@ tell_cluster() {
   api_server=$(status_of "127.0.0.1:$(api_server_port)")
   fact api-server "$api_server"
   fact endpoint "$(status_of "$ENDPOINT")"
-  # After 45 s in all, this host counts as silent (components/hostReport/askHosts.ts). The queries below get 20 s of them.
-  if nodes=$(list_nodes "$([ "$api_server" = 200 ] && echo 8 || echo 4)" 2>>"$STEP_LOG"); then
+  # After 45 s in all, the report is cut short (components/hostReport/askHosts.ts). The queries below get 20 s of them.
+  if nodes=$(list_nodes "$([ "$api_server" = 200 ] && echo 8 || echo 4)" 2>"$STEP_LOG"); then
     echo "$nodes"
     if [ -z "${ALONE:-}" ]; then tell_pod_network "$(wc -l <<<"$nodes")" 12 2>>"$STEP_LOG"; fi
   elif [ "$api_server" = 200 ]; then
-    (die "its API server is ready, but does not list the Nodes" "see 'crictl logs' of kube-apiserver on this host")
+    (die "its API server is ready, but does not list the Nodes$(last_words)" "see 'crictl logs' of kube-apiserver on this host")
   fi
 }
 
@@ -141,16 +162,18 @@ tell_own_node() {
 }
 
 fact membership "$(membership)"
+check_disks | sed 's/^/trouble\t/'
 if reasons=$(reboot_reasons 2>>"$STEP_LOG"); then fact reboot "$reasons"; fi
 [ "$(membership)" = joined ] || exit 0
 tell_units
 if [ "$ROLE" != load-balancer ]; then tell_next_boot; fi
 tell_differences
+if [ "$ROLE" != worker ]; then has_programs curl || exit 0; fi
 case $ROLE in
   load-balancer) tell_balancer ;;
   etcd | master)
     tell_member
-    tell_certificates
+    if has_programs openssl; then tell_certificates; fi
     ;;
 esac
 if [ "$ROLE" = master ]; then tell_cluster; fi

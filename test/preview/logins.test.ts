@@ -295,7 +295,7 @@ Host *\nHostName ${host}\nIdentityFile ~/${key}`);
             const to = await withKey("foreign", { bastion: { host, port: jump.port } });
             const openSsh = { identityFiles: [keys.path("absent"), keys.path("id")] };
             const said = await outcome({ ...to, proxy: { ...to.proxy, openSsh } as Connection["proxy"] });
-            assert.match(said, /was not reached: root@\S+ Permission denied/);
+            assert.match(said, /has failed: root@\S+ Permission denied/);
         });
     });
 

@@ -54,6 +54,7 @@ describe("npm package", function () {
         const { status, stdout, stderr } = command(["config", "--stack", cluster.stack.name]);
         assert.equal(status, 0, stderr);
         assert.match(stdout, /kubernetesVersion: "1\.37\.2"/);
+        cluster.hosts.answer("127.0.0.21", "fact\tfirewall\t\n");
         const checked = command(["check", "--stack", cluster.stack.name, "w1"]);
         assert.match(checked.stdout, /^w1 +green$/m, checked.stderr);
     });

@@ -32,6 +32,9 @@ describe("commands for the user's own program with two clusters", function () {
     });
 
     it("ask the hosts of that cluster", () => {
+        for (const address of ["10", "11", "21"]) {
+            cluster.hosts.answer(`127.0.0.${address}`, "fact\tmembership\tjoined\n");
+        }
         const { endpoint, hosts } = JSON.parse(cluster.stack.command("status", "--json", "--cluster", "north").stdout);
         assert.equal(endpoint, "127.0.0.10:6443");
         assert.deepEqual(

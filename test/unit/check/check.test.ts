@@ -41,13 +41,19 @@ describe("preflight check of hosts", () => {
             report("m2", "fact\tmachine-id\tabc", "fact\tfirewall\tufw", "round-trip\tm1\t80.5", "lost\tm1\t1500"),
             report("w1", "taken\t8472/udp"),
             reportOf("w2", { stdout: `time\t${now / 1000 + 400}`, ended: now }),
-            reportOf("w3", { failed: "192.0.2.23 was not reached in 4 attempts: the host did not answer within 5 s" }),
+            reportOf("w3", {
+                failed: "192.0.2.23 was not reached in 4 attempts: the host did not answer within 5 s",
+                failedAt: "connection",
+            }),
         ];
         assertGolden("check.txt", inWords(reports, judge(reports, planCluster(smallCluster()))));
     });
 
     it("reports no network problem for a host that could not be checked", () => {
-        const reports = [report("m1", "unreached\t6443/tcp\tm2"), reportOf("m2", { failed: "no route to host" })];
+        const reports = [
+            report("m1", "unreached\t6443/tcp\tm2"),
+            reportOf("m2", { failed: "no route to host", failedAt: "connection" }),
+        ];
         assert.deepEqual(judge(reports, planCluster(smallCluster())).get("m1"), []);
     });
 });

@@ -90,10 +90,18 @@ describe("recover --state", () => {
         });
     }
 
+    it("does not advise 'lost: true' for a host that answers with an error", () => {
+        const [{ answer: _, ...first }, ...others] = asked();
+        assert.throws(
+            () => checkedMembers([{ ...first, silent: "disk full", failedAt: "command" }, ...others]),
+            ({ message }) => message.includes("answers with an error: disk full") && !message.includes("lost: true"),
+        );
+    });
+
     it("names each host that does not answer", () => {
         const hosts = asked().map(({ answer, ...host }) => ({
             ...host,
-            ...(/m2|w1/.test(host.name) ? { silent: "off" } : { answer }),
+            ...(/m2|w1/.test(host.name) ? { silent: "off", failedAt: "connection" } : { answer }),
         }));
         assert.throws(() => checkedMembers(hosts), /m2 does not answer: off.*lost: true.*w1 does not answer/s);
     });

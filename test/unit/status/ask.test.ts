@@ -20,7 +20,7 @@ describe("status reads the pod network", () => {
                 "no route to host",
             );
             const network = stdin.includes("ALONE=") ? "" : "fact\tpod-network\tread\n";
-            return host.startsWith("m") ? `node\tm1\tv1.37.2\tfalse\t\t\n${network}` : "";
+            return `fact\tmembership\tjoined\n${host.startsWith("m") ? `node\tm1\tv1.37.2\tfalse\t\t\n${network}` : ""}`;
         };
         const loginOf = (host) => ({ connection: { host }, elevation: { how: "root" } });
         const asked = await askForStatus(placesOf(planCluster(smallCluster())), loginOf);

@@ -7,9 +7,12 @@ import { drawTopology } from "../../../cli/status/topology";
 import { placesOf } from "../../../components/hostFiles/places";
 import type { AskedHost } from "../../../components/hostReport/askHosts";
 import { parseAnswer } from "../../../components/hostReport/hostAnswer";
+import type { FailedAt } from "../../../components/ssh/failure";
 import { planCluster } from "../../../config/clusterPlan";
 import { smallCluster } from "../../support/configs/examples";
 import { assertGolden } from "../../support/golden";
+
+type Unanswered = { silent: string; failedAt: FailedAt };
 
 describe("status of a cluster", () => {
     const now = Date.parse("2027-01-01T00:00:00Z");
@@ -96,7 +99,7 @@ describe("status of a cluster", () => {
     });
 
     it("advises 'lost: true' only for a host without a sign of life", () => {
-        const advisesLost = (silence: string, m1 = answer()): boolean =>
+        const advisesLost = (silence: string | Unanswered, m1 = answer()): boolean =>
             inWords(...examined({ lb: balancer, m1, m2: m1, m3: silence, w1: answer() })).includes("lost: true");
         // The words are those of components/ssh, of the library ssh2, and of OpenSSH's client.
         const off = [
@@ -110,6 +113,7 @@ describe("status of a cluster", () => {
             "the command did not finish within 15 s",
             "connect ECONNREFUSED 192.0.2.13:22",
             "All configured authentication methods failed (the host said: Idle sessions are timed out)",
+            { silent: "sudo: unable to connect to the log server: Connection timed out", failedAt: "command" as const },
         ];
         assert.deepEqual(
             [...off, ...on].filter((silence) => advisesLost(silence)),
@@ -136,6 +140,13 @@ describe("status of a cluster", () => {
         const words = inWords(...examined({ lb: balancer, m1, m2, m3: master(0), w1: answer() }));
         assert.match(words, /m1: .*alarm NOSPACE.*\n.*run 'npm run defragment'/);
         assert.match(words, /m2: its etcd member runs, but is slow/);
+    });
+
+    it("goes on if etcd answers with something other than JSON", () => {
+        const m2 = master(0, "fact\tetcd-health\tInternal Server Error");
+        const m1 = master(1, 'fact\tetcd-members\t{"members":[{"na');
+        const words = inWords(...examined({ lb: balancer, m1, m2, m3: master(0), w1: answer() }));
+        assert.match(words, /red +m2: its etcd member/);
     });
 
     it("warns from 80 % of etcd's quota on", () => {
@@ -199,12 +210,13 @@ describe("status of a cluster", () => {
         return parseAnswer(lines.join("\n"));
     }
 
-    /** @param answers by host name; a text is the reason why there is none */
-    function examined(answers: Record<string, ReturnType<typeof answer> | string>, changes = {}) {
+    /** @param answers by host name; a text is the reason why there is no connection */
+    function examined(answers: Record<string, ReturnType<typeof answer> | string | Unanswered>, changes = {}) {
         const plan = planCluster(smallCluster(changes));
         const asked = placesOf(plan).map(({ settings: _, ...place }): AskedHost => {
             const said = answers[place.name];
-            return typeof said === "string" ? { ...place, silent: said } : { ...place, answer: said };
+            const failure = typeof said === "string" ? { silent: said, failedAt: "connection" as const } : said;
+            return "silent" in failure ? { ...place, ...failure } : { ...place, answer: failure };
         });
         const status = statusOf("prod", plan, asked);
         return [status, problemsOf(status, now)] as const;
