@@ -24,6 +24,7 @@ export type Role = "master" | "worker" | "etcd" | "load-balancer";
 export function hostSettings(name: string, role: Role, cluster: ClusterPlan, node?: NodeConfig): DeliveredFile {
     const plan = planOfNode(cluster, node);
     const ignored = (node?.kubeadm.nodeRegistration?.ignorePreflightErrors ?? []) as string[];
+    const address = node && nodeAddress(node);
     const settings = {
         NODE_NAME: name,
         ROLE: role,
@@ -35,6 +36,7 @@ export function hostSettings(name: string, role: Role, cluster: ClusterPlan, nod
         ...(role === "master" || node?.reset ? { RETAIN_DATA_DAYS: String(plan.retainDataDays) } : {}),
         ...(role === "load-balancer" ? {} : { RESET: node?.reset ? "yes" : "no", ...nodeSettings(plan, ignored) }),
         ...(node ? podSettings(plan) : {}),
+        ...(address ? { ANNOUNCED_IP: address } : {}),
         ...(node?.nodeIp && hasBothFamilies(node.nodeIp) ? { DUAL_STACK_IPS: node.nodeIp } : {}),
         ...(wasAdopted(plan) ? { ADOPTED: plan.adoption ?? "yes" } : {}),
         ...(role !== "load-balancer" && plan.pki.external ? { EXTERNAL_CA: "yes" } : {}),

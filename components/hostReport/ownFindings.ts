@@ -1,4 +1,3 @@
-import { isIPv4 } from "node:net";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { nodeAddress } from "../../config/schema/nodeAddress";
 import type { HostReport } from "./checkReport";
@@ -33,7 +32,6 @@ function clockOf({ ahead = 0 }: HostReport): Finding[] {
           ];
 }
 
-/** Source: kubelet's validateNodeIP (pkg/kubelet/kubelet_node_status.go) */
 function addressOf(
     { name, facts }: HostReport,
     { masters, workers, etcdHosts, loadBalancers }: ClusterPlan,
@@ -41,8 +39,7 @@ function addressOf(
     const node = [...masters, ...workers, ...etcdHosts].find((host) => host.name === name);
     const host = node ?? loadBalancers.find((one) => one.name === name && !one.master);
     const address = (host && nodeAddress(host)) ?? "";
-    const present = wordsOf(facts.addresses);
-    if (present.includes(`${address},leased`)) {
+    if (wordsOf(facts.addresses).includes(`${address},leased`)) {
         const words = `its address ${address} is leased by DHCP, and the cluster cannot follow a change`;
         return [
             {
@@ -51,11 +48,6 @@ function addressOf(
                 advice: "make it static, unless the DHCP server or the cloud reserves it for this host",
             },
         ];
-    }
-    // A load balancer can be behind NAT.
-    if (node && isIPv4(address) && present.length > 0 && !present.includes(`${address},fixed`)) {
-        const words = `no network interface has the address ${address}, so kubelet and etcd could not use it`;
-        return [{ level: "yellow", words, advice: "set nodeIp to an address that the host has" }];
     }
     return [];
 }

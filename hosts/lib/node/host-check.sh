@@ -8,6 +8,7 @@ readonly lib_host_check=1
 . "$STEP_LIB/core/finding.sh"
 . "$STEP_LIB/core/proxy.sh"
 . "$STEP_LIB/core/version.sh"
+. "$STEP_LIB/node/address.sh"
 . "$STEP_LIB/node/dual-stack.sh"
 . "$STEP_LIB/node/foreign-files.sh"
 . "$STEP_LIB/node/identity.sh"
@@ -46,6 +47,7 @@ check_swap() {
 check_system() {
   [ "$(ps -o comm= -p 1)" = systemd ] || finding red "systemd does not run as process 1" "kubelet and containerd are systemd services; use a host with systemd"
   check_swap
+  check_address
   if [ "$PACKAGES" = bundle ]; then check_bundle_architecture; else check_package_manager; fi
 }
 

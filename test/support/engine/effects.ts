@@ -27,7 +27,7 @@ const readAtJoin: Record<string, RegExp> = {
     // install_packages (hosts/lib/packages/kubernetes-repositories.sh) returns early on a host that has its programs.
     // A worker has data to retain only when `reset: true` wipes it.
     "/etc/kubeadm-ha/host.conf.new":
-        /^(RESET|SERVICE_SUBNETS|RESOLV_CONF|(?<=ROLE='worker'[\s\S]*)RETAIN_DATA_DAYS|(KUBERNETES|CONTAINERD)_(REPOSITORY|(RPM_)?KEY_URL|RPM_URL|PACKAGE))=.*\n/gm,
+        /^(RESET|ANNOUNCED_IP|SERVICE_SUBNETS|RESOLV_CONF|(?<=ROLE='worker'[\s\S]*)RETAIN_DATA_DAYS|(KUBERNETES|CONTAINERD)_(REPOSITORY|(RPM_)?KEY_URL|RPM_URL|PACKAGE))=.*\n/gm,
 };
 
 const stagedFile = /^\/etc\/kubeadm-ha\/(kubeadm\.yaml|containerd\.toml|patches\/|files\/)/;

@@ -38,14 +38,10 @@ describe("warnings about a new host", () => {
         assert.equal(filtered("", table("{ 10.244.0.0/16, 192.0.2.0/24 }")), "");
     });
 
-    it("name a node's address that is leased, or that the host does not have", () => {
+    it("name a node's address that is leased", () => {
         const withAddress = (line) => warnings(`ip() { echo '2: eth0    inet ${line} eth0'; }; tell_addresses`);
         assert.equal(withAddress("192.0.2.21/24 scope global"), "");
         assert.match(withAddress("192.0.2.21/24 scope global dynamic"), /192.0.2.21 is leased by DHCP/);
-        assert.match(
-            withAddress("192.0.2.99/24 scope global dynamic"),
-            /no network interface has the address 192.0.2.21/,
-        );
     });
 
     it("name sudo's log, even if another check fails", () => {
