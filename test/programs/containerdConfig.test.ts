@@ -2,7 +2,9 @@ import { strict as assert } from "node:assert";
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { parse, stringify } from "smol-toml";
 import { containerdConfiguration, pauseImagePlaceholder } from "../../components/hostFiles/containerdConfiguration";
+import { valueAt } from "../../config/validation/settingPath";
 import { pieceFolder } from "../../toolchain/locate";
 import { HostFolder } from "../support/hostFolder";
 
@@ -171,11 +173,70 @@ describe("containerd configuration on a host", () => {
         assert.match(said, /dies: containerd cannot read the settings under 'containerd': .*MaxRecvMsgSize/);
     });
 
+    describe("config_path", () => {
+        const images = "io.containerd.cri.v1.images";
+        const withRegistry = (registry: object) => ({ plugins: { [images]: { registry } } });
+        const toml = (registry: object): string => stringify({ version: 3, ...withRegistry(registry) });
+        const mirrors = { "docker.io": { endpoint: ["https://mirror.example.com"] } };
+        const configPath = (): unknown => valueAt(parse(dump()), ["plugins", images, "registry", "config_path"]);
+        const bothFolders = (): string => `${folder}/certs.d:${host.path}/etc/docker/certs.d`;
+
+        it("is the usual folder, also in place of the list that the transfer service cannot read", () => {
+            configure();
+            assert.equal(configPath(), `${folder}/certs.d`);
+            write("conf.d/default.toml", toml({ config_path: bothFolders() }));
+            configure();
+            assert.equal(configPath(), `${folder}/certs.d`);
+        });
+
+        it("keeps Docker's folder where containerd reads it, as with a password", () => {
+            configure(withRegistry({ configs: { "example.com": { auth: { password: "word" } } } }));
+            assert.equal(configPath(), bothFolders());
+        });
+
+        it("is not set beside mirrors of the stack, of an import or of the former configuration", () => {
+            write("config.toml", version2);
+            configure();
+            assert.equal(configPath(), "");
+            rmSync(join(folder, "config.toml"));
+            configure(withRegistry({ mirrors }));
+            assert.equal(configPath(), "");
+            write("conf.d/mirrors.toml", toml({ mirrors }));
+            configure();
+            assert.equal(configPath(), "");
+        });
+
+        it("stays as the host or the stack has it, and the CAs go there", () => {
+            write("config.toml", toml({ config_path: `${folder}/of-host` }));
+            configure({}, "false", "example.com");
+            assert.equal(configPath(), `${folder}/of-host`);
+            assert.equal(read("of-host/example.com/kubeadm-ha.crt"), "CA");
+            configure(withRegistry({ config_path: `${folder}/of-stack` }), "false", "example.com");
+            assert.equal(read("of-stack/example.com/kubeadm-ha.crt"), "CA");
+            assert.ok(!existsSync(join(folder, "of-host/example.com")));
+        });
+
+        it("is not the reason to refuse an import that empties it", () => {
+            write("config.toml", 'version = 3\nimports = ["default.toml"]\n');
+            write("default.toml", toml({ config_path: "" }));
+            assert.doesNotMatch(configure(), /dies/);
+        });
+
+        it("must be usable if there are CAs", () => {
+            const list = withRegistry({ config_path: `${folder}/a:${folder}/b` });
+            assert.match(configure(list, "false", "example.com"), /^dies: .*registryCas', because its config_path is/);
+            write("config.toml", version2);
+            assert.match(configure({}, "false", "example.com"), /^dies: .*registryCas', because .* has 'mirrors'$/);
+            assert.equal(read("config.toml"), version2);
+        });
+    });
+
     /**
      * Creates, checks and installs the configuration. Returns the messages.
      * @param isNode command: whether this host is a node
+     * @param withCa a registry in `registryCas`
      */
-    function configure(settings = {}, isNode = "false"): string {
+    function configure(settings = {}, isNode = "false", withCa?: string): string {
         const wanted = containerdConfiguration(settings).replace(pauseImagePlaceholder, pause);
         const script = `
             say() { echo "$*"; }
@@ -185,11 +246,15 @@ describe("containerd configuration on a host", () => {
             dpkg-query() { [ ! -e "${folder}/packaged" ] || echo " ${folder}/config.toml $(md5sum <"${folder}/packaged" | cut -d" " -f1)"; }
             wanted_containerd_config() { cat "${folder}/wanted"; }
             make_containerd_config
+            follow_registry_cas
             check_containerd_config
             place_containerd_config`;
         write("wanted", wanted);
-        const env = { PATH: `${binaries()}:${process.env.PATH}` };
-        const { stdout, stderr } = host.run(["node/containerd-config"], script, { env });
+        const env = {
+            PATH: `${binaries()}:${process.env.PATH}`,
+            REGISTRY_CAS: withCa ? `${withCa}=${btoa("CA")}` : "",
+        };
+        const { stdout, stderr } = host.run(["node/containerd"], script, { env });
         assert.equal(stderr, "");
         return stdout.trim();
     }
