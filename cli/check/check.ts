@@ -6,7 +6,14 @@ import { hostsAtOnce, runOnHosts } from "../../components/ssh/runOnHosts";
 import type { ClusterHosts } from "../stack/clusterHosts";
 import { chosenPlaces, looksOf } from "./looks";
 
-const scripts = [...libraryScripts(), "check/check.sh", "check/network.sh", "check/listen.pl", "status/disks.sh"];
+const scripts = [
+    ...libraryScripts(),
+    "check/check.sh",
+    "check/network.sh",
+    "check/sources.sh",
+    "check/listen.pl",
+    "status/disks.sh",
+];
 const report = /^(fact|red|yellow)\t/m;
 
 /** Ends a check that hangs, and leaves time for its waits for other hosts and for downloads. */

@@ -37,11 +37,13 @@ export NODE_NAME
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/manifests.sh"
 . "$STEP_LIB/node/new-host.sh"
+. "$STEP_LIB/node/registry-cas.sh"
 . "$STEP_LIB/packages/manager.sh"
 . "$STEP_LIB/packages/$package_manager-repositories.sh"
 . "$STEP_LIB/system/firewall.sh"
 . "$here/../status/disks.sh"
 . "$here/network.sh"
+. "$here/sources.sh"
 . /dev/stdin
 
 tell_facts() {
@@ -76,28 +78,6 @@ check_role() {
       || finding red "containerd $(containerd_version) is older than 2.0" "set 'containerd: { upgrade: true }', or upgrade it yourself"
     if [ ! -e "$attempt_marker" ]; then check_new_host; fi
     check_joining_host
-  fi
-}
-
-# Checks that this host reaches the sources of its downloads, through the proxy if there is one.
-check_sources() {
-  local url
-  if ! command -v curl >/dev/null; then
-    finding yellow "curl is not installed, so the sources of downloads were not checked"
-    return
-  fi
-  for url in $(sources); do
-    with_proxy curl --silent --location --max-time 15 --output /dev/null "$url" || finding red "$url does not answer" \
-      "check the name resolution, the firewall and the proxy ('proxy' in the configuration) of this host"
-  done
-}
-
-sources() {
-  if [ "$PACKAGES" = bundle ]; then
-    echo "$BUNDLE_URL/SHA256SUMS"
-  else
-    repository_urls
-    if [ "$ROLE" != etcd ]; then echo "https://${IMAGE_REPOSITORY:-registry.k8s.io}/v2/" | sed 's#^\(https://[^/]*\)/.*#\1/v2/#'; fi
   fi
 }
 

@@ -1,0 +1,81 @@
+import { strict as assert } from "node:assert";
+import { type ChildProcess, spawn } from "node:child_process";
+import { join } from "node:path";
+import { allScripts } from "../../../components/ssh/hostScripts";
+import { HostFolder } from "../../support/hostFolder";
+import { makeCertificate } from "../../support/outside/certificate";
+import { testCa } from "../../support/pki/testCa";
+import { freePort, portAnswers } from "../../support/port";
+
+describe("check of a source whose certificate is from a private CA", () => {
+    let host: HostFolder;
+    let server: ChildProcess;
+    let registry: string;
+    let ca: string;
+
+    before(async () => {
+        host = new HostFolder(undefined, [...allScripts(), "check/sources.sh"]);
+        makeCertificate(host.path, ["127.0.0.1"]);
+        ca = host.read("ca.pem");
+        const port = await freePort("127.0.0.1");
+        registry = `127.0.0.1:${port}`;
+        const options = ["-accept", registry, "-cert", "server.pem", "-key", "server.key", "-www"];
+        server = spawn("openssl", ["s_server", ...options], { cwd: host.path, stdio: "ignore" });
+        await portAnswers(port, "127.0.0.1");
+    });
+    after(() => {
+        server.kill();
+        host.remove();
+    });
+
+    it("names the certificate and the setting, not the network", () => {
+        assert.match(
+            findings({}),
+            /^red\tthe certificate of https:\S+\/v2\/ is not accepted: .*issuer.*\t.*'containerd\.registryCas'.*\n$/,
+        );
+    });
+
+    it("uses the configured CA", () => {
+        assert.equal(findings({ REGISTRY_CAS: `${registry}=${btoa(ca)}` }), "");
+        assert.match(findings({ REGISTRY_CAS: `${registry}=${btoa(testCa.certificate)}` }), /^red\t.*has its CA.*\n$/);
+    });
+
+    it("names a certificate for another name", () => {
+        const name = registry.replace("127.0.0.1", "localhost");
+        const said = findings({ IMAGE_REPOSITORY: name, REGISTRY_CAS: `${name}=${btoa(ca)}` });
+        assert.match(said, /^red\tthe certificate of \S+ is not accepted: .*'localhost'/);
+    });
+
+    it("only warns about a registry that the installation does not need", () => {
+        const REGISTRY_CAS = `${registry}=${btoa(testCa.certificate)}`;
+        const said = findings({ PACKAGES: "bundle", BUNDLE_URL: `file://${host.path}`, REGISTRY_CAS });
+        assert.match(said, /^yellow\tthe certificate of/m);
+    });
+
+    it("names the certificate of a package source, for which a registry's CA does not count", () => {
+        const env = { PACKAGES: "bundle", BUNDLE_URL: `https://${registry}`, REGISTRY_CAS: `${registry}=${btoa(ca)}` };
+        assert.match(findings(env), /^red\tthe certificate of \S+SHA256SUMS is not accepted: .*this host's CAs.*\n$/);
+    });
+
+    it("still blames the network if nothing answers", async () => {
+        const IMAGE_REPOSITORY = `127.0.0.1:${await freePort("127.0.0.1")}`;
+        assert.match(findings({ IMAGE_REPOSITORY }), /^red\t\S+ does not answer\tcheck the name resolution/);
+    });
+
+    it("uses the user's CA in certs.d, but not one that the next run removes", () => {
+        const folder = join("etc/containerd/certs.d", registry);
+        host.write(`${folder}/kubeadm-ha.crt`, ca);
+        assert.match(findings({}), /^red\tthe certificate/);
+        host.write(`${folder}/ca.crt`, ca);
+        assert.equal(findings({}), "");
+    });
+
+    function findings(settings: Record<string, string>): string {
+        const env = { ROLE: "master", PACKAGES: "apt", IMAGE_REPOSITORY: `${registry}/kubernetes`, ...settings };
+        const script = "unset {all,ALL}_proxy {HTTPS,ALL}_PROXY; repository_urls() { :; }; check_sources";
+        const libraries = ["core/finding", "core/proxy", "node/registry-cas", "../check/sources"];
+        const { status, stdout, stderr } = host.run(libraries, script, { env });
+        assert.equal(status, 0, stderr);
+        return stdout;
+    }
+});
