@@ -148,6 +148,28 @@ describe("rollback", function () {
     });
 });
 
+describe("a change of containerd's settings, as in the update that sets config_path", function () {
+    this.timeout(300_000);
+
+    for (const [host, given] of Object.entries({ m1: oneMaster, w1: withWorker, e1: threeMembers })) {
+        it(`restarts only containerd on ${host}`, async () => {
+            const part = { ...containerd, host, given };
+            const cluster = await withPreviousSettings(part)();
+            const processes = (): string[] =>
+                ["services", "pods"].flatMap((folder) =>
+                    cluster.list(folder).map((name) => `${name} ${cluster.read(`${folder}/${name}`)}`),
+                );
+            const before = processes();
+            assert.doesNotMatch(await cluster.run(...stepsFor(part)), /drain/);
+            const restarted = processes().filter((one) => !before.includes(one));
+            assert.deepEqual(
+                restarted.map((one) => one.split(" ")[0]),
+                [`${host}.containerd`],
+            );
+        });
+    }
+});
+
 function stepsFor({ host }: Part): Step[] {
     return host === "e1" ? onExternal(host, "prepare", "maintain-etcd") : onStacked(host, "prepare", "maintain");
 }
