@@ -13,7 +13,8 @@ function machine(name: string, image: string): Host {
     const server = new hcloud.Server(
         name,
         { name, image, serverType: "cx23", location: "fsn1", sshKeys: ["ops"] },
-        { deleteBeforeReplace: true },
+        // A change of these would switch off or replace all servers at once. It takes effect with the next generation.
+        { deleteBeforeReplace: true, ignoreChanges: ["serverType", "sshKeys"] },
     );
     return { name, host: server.ipv4Address, instance: pulumi.interpolate`${server.id}/${image}` };
 }

@@ -25,16 +25,23 @@ function machine(name: string, number: number, template: number): Host {
                 ipConfigs: [{ ipv4: { address: `${host}/24`, gateway: "192.0.2.1" } }],
                 userAccount: { username: "ops", keys: [publicKey] },
             },
+            rebootAfterUpdate: false,
         },
-        { deleteBeforeReplace: true },
+        // A change of these needs a reboot, and cloud-init's also gives new host keys. It takes effect with the next generation.
+        { deleteBeforeReplace: true, ignoreChanges: ["cpu", "memory", "initialization"] },
     );
+    // Proxmox gives a new VM the ID of a deleted one, but not its MAC address.
+    const mac = vm.networkDevices[0].macAddress;
     // The address is fixed, so only `instance` makes the host wait for its machine.
-    return { name, host, instance: pulumi.interpolate`${vm.id}/${template}` };
+    return { name, host, instance: pulumi.interpolate`${vm.id}/${mac}/${template}` };
 }
 
-/** Two generations run at the same time, so they need different addresses. */
+/**
+ * A generation runs until a later one has succeeded, so each of twelve in a row has its own addresses.
+ * @param number 11 to 30
+ */
 function node(name: string, number: number): Host {
-    return machine(`${name}-g${generation}`, number + (generation % 2) * 100, nodeTemplate);
+    return machine(`${name}-g${generation}`, number + (generation % 12) * 20, nodeTemplate);
 }
 
 export = async (): Promise<pulumi.Inputs> => {

@@ -1,35 +1,116 @@
 import { strict as assert } from "node:assert";
 import { execFileSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { installNpmPackage } from "../support/engine/npmPackage";
-import { TestStack } from "../support/engine/stack";
+import { makeProject } from "../support/engine/projects";
 
+/**
+ * Runs edited.js, and prints a `Plan`. Every machine gets the ID that it had in other runs.
+ * Proxmox reports the MAC address in the network device: bpg/terraform-provider-proxmox, `ReadNetworkDeviceObjects`.
+ */
 const onMocks = `
-const { runtime } = require("@pulumi/pulumi");
+const { output, runtime } = require("@pulumi/pulumi");
+const { KubeadmCluster } = require("kubeadm-ha");
+const plan = { names: [], machines: {} };
 let count = 0;
 const newResource = ({ type, name, inputs }) => {
-    console.log(name);
-    return { id: name, state: { ...inputs, ...(type.startsWith("hcloud:") && { ipv4Address: "192.0.2." + ++count }) } };
+    plan.names.push(name);
+    const ofHetzner = type.startsWith("hcloud:") && { ipv4Address: "192.0.2." + ++count };
+    const ofProxmox = type.startsWith("proxmoxve:") && { networkDevices: [{ macAddress: process.env.MAC }] };
+    return { id: name, state: { ...inputs, ...ofHetzner, ...ofProxmox } };
+};
+const create = KubeadmCluster.create.bind(KubeadmCluster);
+KubeadmCluster.create = (name, args) => {
+    output([args.loadBalancer, ...args.masters, ...args.workers]).apply((hosts) => (plan.hosts = hosts));
+    return create(name, args);
 };
 runtime.setAllConfig({ "example:publicKey": "ssh-ed25519 AAAA" });
-runtime.setMocks({ newResource, call: ({ inputs }) => inputs }, "example", "test", true).then(() => require("./index.js")());`;
+const program = async () => {
+    runtime.registerStackTransformation(({ type, name, props, opts }) => {
+        if (/^(hcloud|proxmoxve):/.test(type)) {
+            const compared = Object.entries(props).filter(([key]) => !opts.ignoreChanges?.includes(key));
+            plan.machines[name] = { inputs: props, compared: Object.fromEntries(compared) };
+        }
+    });
+    await require("./edited.js")();
+};
+runtime.setMocks({ newResource, call: ({ inputs }) => inputs }, "example", "test", true).then(() => runtime.runInPulumiStack(program));
+process.on("exit", () => require("node:fs").writeFileSync("plan.json", JSON.stringify(plan)));`;
+
+interface Plan {
+    /** Of all resources. */
+    names: string[];
+    /** `compared`: the inputs whose change the engine applies to an existing machine. */
+    machines: Record<string, { inputs: object; compared: object }>;
+    /** The load balancer is first. */
+    hosts: { host: string; instance: string }[];
+}
+
+/** Edits that stop or replace a machine if the provider sees them. */
+const edits: Record<string, Record<string, [string, string]>> = {
+    hetzner: { "a resize": ['"cx23"', '"cx33"'], "a new key": ['["ops"]', '["ops", "new"]'] },
+    proxmox: {
+        "more cores": ["cores: 2", "cores: 4"],
+        "more memory": ["dedicated: 4096", "dedicated: 8192"],
+        "a new key": ["[publicKey]", '["ssh-ed25519 BBBB"]'],
+    },
+};
 
 /** No suite has this test, because it downloads the providers' SDKs. */
 for (const name of ["hetzner", "proxmox"]) {
     describe(`examples/${name}`, function () {
         this.timeout(600_000);
 
-        let stack: TestStack;
-        after(() => stack?.remove());
+        let folder: string;
+        let cwd: string;
+        let first: Plan;
+        before(() => {
+            folder = mkdtempSync(join(tmpdir(), "kubeadm-ha-example-"));
+            cwd = makeProject(folder, `examples/${name}`);
+            installNpmPackage({ folder, programFolder: cwd });
+            execFileSync("npx", ["tsc"], { cwd, stdio: "inherit" });
+            first = planWith(["", ""]);
+        });
+        after(() => rmSync(folder, { recursive: true }));
+
+        function planWith([text, replacement]: [string, string], MAC = "BC:24:11:00:00:01"): Plan {
+            writeFileSync(
+                join(cwd, "edited.js"),
+                readFileSync(join(cwd, "index.js"), "utf8").replace(text, replacement),
+            );
+            execFileSync(process.execPath, ["--eval", onMocks], { cwd, env: { ...process.env, MAC } });
+            return JSON.parse(readFileSync(join(cwd, "plan.json"), "utf8"));
+        }
 
         it("fits the types of its SDK, and plans its machines and their cluster on mocks", () => {
-            stack = new TestStack(name, `examples/${name}`);
-            installNpmPackage(stack);
-            const cwd = stack.programFolder;
-            execFileSync("npx", ["tsc"], { cwd, stdio: "inherit" });
-            const names = execFileSync(process.execPath, ["--eval", onMocks], { cwd, encoding: "utf8" }).split("\n");
             for (const wanted of ["m3-g1", "prod-lb-machine", "prod-m3-g1-join", "prod-w2-g1-check-machine"]) {
-                assert.ok(names.includes(wanted), `${wanted} is not in ${names}`);
+                assert.ok(first.names.includes(wanted), `${wanted} is not in ${first.names}`);
             }
         });
+
+        for (const [title, edit] of Object.entries(edits[name])) {
+            it(`gives ${title} only to new machines`, () => {
+                const { machines } = planWith(edit);
+                for (const machine of ["lb", "m1-g1", "w1-g1"]) {
+                    assert.notDeepEqual(machines[machine].inputs, first.machines[machine].inputs);
+                    assert.deepEqual(machines[machine].compared, first.machines[machine].compared);
+                }
+            });
+        }
+
+        if (name === "proxmox") {
+            it("gives a new VM another instance, although it has the old ID", () => {
+                const { hosts } = planWith(["", ""], "BC:24:11:00:00:02");
+                assert.equal(hosts.filter(({ instance }, index) => instance !== first.hosts[index].instance).length, 6);
+            });
+
+            it("gives a generation other addresses than those before it, which still run if one has failed", () => {
+                const later = [2, 3, 12].map((number) => planWith(["generation = 1", `generation = ${number}`]));
+                const addresses = [first, ...later].flatMap(({ hosts }) => hosts.map(({ host }) => host));
+                assert.equal(new Set(addresses).size, 1 + 4 * 5);
+            });
+        }
     });
 }

@@ -6,7 +6,7 @@ import { projectFolder } from "../../../toolchain/projectState";
 import type { TestStack } from "./stack";
 
 /** Makes the npm package and installs it beside a stack's program, which then has no other npm packages. */
-export function installNpmPackage(stack: TestStack): void {
+export function installNpmPackage(stack: Pick<TestStack, "folder" | "programFolder">): void {
     execFileSync("npm", ["run", "--silent", "package"], { cwd: projectFolder });
     rmSync(join(stack.folder, "node_modules"));
     const archive = join(projectFolder, "dist", `kubeadm-ha-${version}.tgz`);
