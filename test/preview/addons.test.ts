@@ -1,5 +1,6 @@
 import { strict as assert } from "node:assert";
 import { judgePlan } from "../../cli/checkPlan/judgement";
+import type { ClusterConfig } from "../../config/schema/cluster";
 import { addonFiles } from "../support/addonFiles";
 import { stackOfRelease } from "../support/engine/release";
 import { operationsOf } from "../support/engine/stack";
@@ -39,7 +40,7 @@ describe("add-ons in a state of an earlier version, without an API server", func
     });
 
     it("refuse another network before a host is changed", () => {
-        pretendFlannelIsInstalled();
+        pretendManifestsAreInstalled();
         const connections = cluster.hosts.connections();
         cluster.configure(cluster.config({ network: { cni: "none" } }));
         const { status, output } = cluster.stack.up();
@@ -49,14 +50,30 @@ describe("add-ons in a state of an earlier version, without an API server", func
         assert.match(cluster.stack.stateFile(), /daemonset-kube-flannel/);
     });
 
-    /** Adds its planned resources to the state. They have had these names in all versions. */
-    function pretendFlannelIsInstalled(): void {
+    it("leave a CRD that is in use as it is, in the run that removes its manifest", () => {
+        const ofCrd = (addons: ClusterConfig["addons"]): string[] => {
+            cluster.configure(cluster.config({ network: { cni: "flannel" }, addons }));
+            return operationsOf(cluster.stack.planFile())
+                .filter(({ type }) => type.endsWith(":CustomResourceDefinition"))
+                .map(({ operation }) => operation);
+        };
+        assert.deepEqual(ofCrd([addonFiles(cluster.stack.folder).sample]), []);
+        assert.deepEqual(ofCrd([]), ["delete"]);
+    });
+
+    /** Adds their planned resources to the state. They have had these names in all versions. */
+    function pretendManifestsAreInstalled(): void {
         const { steps } = JSON.parse(planFile) as { steps: { op: string; newState: State }[] };
         const planned = steps.filter(({ op }) => op === "create").map(({ newState }) => newState);
         const plugin = planned.find(({ type }) => type === "pulumi:providers:kubernetes") as State;
-        const ofFlannel = planned.filter(({ urn }) => /-addons-network(-daemonset.*)?$/.test(urn));
+        // A plan hides it.
+        const { output: kubeconfig } = cluster.stack.pulumiOrThrow(["stack", "output", "--show-secrets", "kubeconfig"]);
+        plugin.inputs = { ...plugin.inputs, kubeconfig };
+        const ofManifests = planned.filter(({ urn }) =>
+            /-addons-(network(-daemonset.*)?|listed-(kinds|sample).*)$/.test(urn),
+        );
         const state = JSON.parse(cluster.stack.export());
-        for (const resource of [plugin, ...ofFlannel]) {
+        for (const resource of [plugin, ...ofManifests]) {
             const isObject = resource.type.startsWith("kubernetes:");
             state.deployment.resources.push({
                 ...resource,
