@@ -1,4 +1,5 @@
-import type { Part } from "./part";
+import { isKept } from "./nodeFate";
+import { isStep, type Part } from "./part";
 import type { PlannedResource } from "./plan";
 
 /** The two halves of a replacement. The engine lists the replacement itself, too. */
@@ -27,6 +28,35 @@ export function operations({ node, component, resources }: Part): string {
         })
         .sort()
         .join("; ");
+}
+
+/** All resources of a part, each replacement once. Without its replacement, a half is left over from an earlier run. */
+export function resourcesOnce({ component, resources }: Part): PlannedResource[] {
+    const idOf = ({ types, name }: PlannedResource): string => [...types, name].join("$");
+    const replaced = new Set(resources.filter(({ operation }) => operation === "replace").map(idOf));
+    return [...(component ? [component] : []), ...resources]
+        .filter((one) => !(halves.includes(one.operation) && replaced.has(idOf(one))))
+        .map((one) => (one.operation === "delete-replaced" ? { ...one, operation: "delete" } : one));
+}
+
+/** Names what a part loses: "deletes Server w1, w2". A host's own line says what happens to it and its steps. */
+export function losses(part: Part): string[] {
+    const groups = new Map<string, string[]>();
+    for (const resource of resourcesOnce(part)) {
+        if (!isKept(resource) && !isStep(resource) && !(part.node && resource === part.component)) {
+            const group = `${lossOf(resource)} ${resource.types.at(-1)?.split(":").pop()}`;
+            groups.set(group, [...(groups.get(group) ?? []), resource.name]);
+        }
+    }
+    return [...groups].map(([group, names]) => `${group} ${names.sort().join(", ")}`).sort();
+}
+
+function lossOf({ operation, retained }: PlannedResource): string {
+    if (operation.includes("replace")) {
+        return "replaces";
+    }
+    // The engine discards a resource that the program has only read.
+    return retained || operation === "discard" ? "drops from the state, but keeps" : "deletes";
 }
 
 function verb({ operation, retained }: PlannedResource): string {

@@ -31,16 +31,17 @@ export function partsOf(plan: PlannedResource[]): Part[] {
         const cluster = types.indexOf(clusterType);
         const top = types[cluster + 1] === externalEtcdType && types[cluster + 2] === etcdMemberType ? 2 : 1;
         const below = cluster < 0 ? undefined : (types[cluster + top] ?? clusterType);
-        const isStep = below !== undefined && stepTypes.includes(below);
-        const worker = isStep ? workerOf(name) : undefined;
-        const type = worker ? workerType : isStep ? clusterType : below;
-        const isComponent = !isStep && types.length === cluster + top + 1;
+        const isOwnStep = below !== undefined && stepTypes.includes(below);
+        const worker = isOwnStep ? workerOf(name) : undefined;
+        const type = worker ? workerType : isOwnStep ? clusterType : below;
+        const isComponent = below?.startsWith("kubeadm:index:") && types.length === cluster + top + 1;
         const nodeName = worker ?? (isComponent ? name : parent);
         const node = isHostType(type) ? nodeName : undefined;
         const key = `${node ? 0 : 1} ${node ?? ""} ${type ?? ""}`;
         const part = parts.get(key) ?? { type, node, resources: [] };
         parts.set(key, part);
-        if (isComponent) {
+        // Two clusters share the parts that are not hosts.
+        if (isComponent && !part.component) {
             part.component = resource;
         } else {
             part.resources.push(resource);
@@ -52,6 +53,11 @@ export function partsOf(plan: PlannedResource[]): Part[] {
 /** The resources of a node or an etcd member that are of these kinds. */
 export function ofKinds({ node = "", resources }: Part, among: readonly Kind[]): PlannedResource[] {
     return resources.filter(({ name }) => kindOf(name, node, among));
+}
+
+/** Whether this is a step of a cluster, and not a command of the user's own. */
+export function isStep({ types }: PlannedResource): boolean {
+    return types.includes(clusterType) && stepTypes.includes(types[types.length - 1]);
 }
 
 /** Whether this resource triggers the renewal of the masters' certificates (components/pki/renewalTrigger.ts). */

@@ -1,28 +1,29 @@
 import { basename } from "node:path";
 import { z } from "zod";
-import { seeMachines } from "../../components/cluster/machineGuard";
-import { isSummary } from "../../components/cluster/summary";
 import { maintainedVersion } from "../../components/hostFiles/maintainCommand";
-import { clusterType } from "../../components/pulumi/clusterTypes";
+import { clusterType, foundingType } from "../../components/pulumi/clusterTypes";
 import { stashType, stepTypes } from "../../components/pulumi/pluginTypes";
 import { attemptSuffix } from "../../components/pulumi/resourceNames";
 import { parseUrn, type Urn } from "../../components/pulumi/urn";
 
 const stepFiles = z.record(z.string(), z.unknown()).optional().catch(undefined);
+const attemptRecord = z.object({ files: stepFiles, number: z.unknown().optional() });
 
 /**
- * The fields that are read from a resource's state. Of its inputs and outputs, only a step's command, its files and their
- * digest are read, which have no secrets: a value that is never read cannot be printed.
+ * The fields that are read from a resource's state. Of its inputs and outputs, only a step's command, its files, their
+ * digest and the name in a record are read, which have no secrets: a value that is never read cannot be printed.
  */
 const state = z.object({
     parent: z.string().optional(),
+    dependencies: z.array(z.string()).default([]),
     retainOnDelete: z.boolean().optional(),
     inputs: z
         .object({
             update: z.unknown(),
             files: stepFiles,
             digest: z.unknown(),
-            input: z.object({ files: stepFiles, number: z.unknown().optional() }).optional().catch(undefined),
+            input: z.union([z.string(), attemptRecord]).optional().catch(undefined),
+            missingLogin: z.unknown(),
         })
         .partial()
         .default({}),
@@ -52,12 +53,21 @@ export interface Plan {
     resources: PlannedResource[];
     /** The engine's number of resources, by operation. */
     counts: Record<string, number>;
-    /** What the preview says that the run does, for each cluster (components/cluster/summary.ts). */
-    summaries: { cluster: string; text: string }[];
-    /** What the preview says about machines that change (components/cluster/machineGuard.ts). */
-    warnings: { cluster: string; text: string }[];
+    /** The names of the clusters. Each one says something in every preview. */
+    clusters: string[];
+    /** What the clusters say that the run does, in their order. */
+    notes: Message[];
+    /** All warnings of the preview. */
+    warnings: Message[];
     /** Whether a file for the login was missing, as is usual in CI. Then the plan updates steps that may stay the same. */
     lacksLogin: boolean;
+}
+
+/** Its text is only repeated, never interpreted: it can change with any version (docs/interface.md). */
+export interface Message {
+    /** Name of the resource that it is about. */
+    about?: string;
+    text: string;
 }
 
 /** A planned operation on one resource. */
@@ -72,6 +82,8 @@ export interface PlannedResource {
     name: string;
     /** Name of its parent component. */
     parent?: string;
+    /** URNs of the resources that it depended on in the last run. */
+    formerDependencies: string[];
     /** Names of the inputs that change, and of a step's files. */
     changed: string[];
     /** Whether a step is known to get another command or stdin, and not only another connection. */
@@ -80,6 +92,8 @@ export interface PlannedResource {
     retained: boolean;
     /** Old and new Kubernetes version of the node: "1.36.3". Only set for a node's resource. */
     versions: { old?: string; new?: string };
+    /** The host that initializes the cluster. Only set for its record (components/nodes/initHost.ts). */
+    initHost?: string;
 }
 
 /**
@@ -99,43 +113,62 @@ export function readPlan(text: string): Plan {
         throw new Error("The plan is incomplete: it has no step, not even the stack.");
     }
     const attempts = new Map(steps.filter(({ urn }) => isAttempt(urn)).map((one) => [partsOfUrn(one.urn).name, one]));
+    const lackingLogin = steps.filter(({ urn, newState }) => isCluster(urn) && newState?.inputs.missingLogin);
     // With --refresh, the plan begins with one such step for each resource.
     const resources = steps
         .filter(({ op, urn }) => op !== "refresh" && !isAttempt(urn))
+        .filter((step) => step.op !== "update" || !lackingLogin.includes(step))
         .map(({ op, urn, oldState, newState, diffReasons }) => {
             const { types, name } = partsOfUrn(urn);
             const parent = (newState ?? oldState)?.parent;
             // The files of a Command are in the record of its attempt.
             const attempt = attempts.get(name + attemptSuffix);
             const changes = changesOf(
-                oldState && { ...oldState.inputs, ...attempt?.oldState?.inputs.input },
-                newState && { ...newState.inputs, ...attempt?.newState?.inputs.input },
+                oldState && { ...oldState.inputs, ...recordIn(attempt?.oldState) },
+                newState && { ...newState.inputs, ...recordIn(attempt?.newState) },
             );
+            const input = newState?.inputs.input;
             return {
                 operation: op,
                 types,
                 name,
                 parent: parent === undefined ? undefined : partsOfUrn(parent).name,
+                formerDependencies: oldState?.dependencies ?? [],
                 changed: stepTypes.includes(types[types.length - 1]) ? changes : (diffReasons ?? changes),
                 hasNewInput:
                     changes.length > 0 ||
-                    typeof attempt?.newState?.inputs.input?.number === "number" ||
+                    typeof recordIn(attempt?.newState)?.number === "number" ||
                     oldState?.inputs.digest !== newState?.inputs.digest,
                 retained: oldState?.retainOnDelete ?? false,
                 versions: { old: versionIn(oldState), new: versionIn(newState) },
+                initHost: types.includes(foundingType) && typeof input === "string" ? input : undefined,
             };
         });
-    const messages = diagnostics.flatMap(({ urn = "", message }) =>
-        parseUrn(urn).type === clusterType
-            ? [{ cluster: partsOfUrn(urn).name, text: printable(message.trim().replace(/^warning: /, "")) }]
-            : [],
-    );
-    const summaries = messages.filter(({ text }) => isSummary(text));
-    const warnings = messages.filter(({ text }) => text.endsWith(seeMachines));
-    const lacksLogin = diagnostics.some(({ message }) =>
-        /(does not exist \(|cannot be read).*; the preview continues without it/.test(message),
-    );
-    return { stack: partsOfUrn(steps[0].urn).stack, resources, counts: changeSummary, summaries, warnings, lacksLogin };
+    const ofClusters = diagnostics.filter(({ urn }) => isCluster(urn));
+    return {
+        stack: partsOfUrn(steps[0].urn).stack,
+        resources,
+        counts: changeSummary,
+        clusters: [...new Set(ofClusters.flatMap((one) => messageOf(one).about ?? []))].sort(),
+        notes: ofClusters.filter(({ severity }) => severity === "info").map(messageOf),
+        warnings: diagnostics.filter(({ severity }) => severity === "warning").map(messageOf),
+        lacksLogin: lackingLogin.length > 0,
+    };
+}
+
+function isCluster(urn = ""): boolean {
+    return parseUrn(urn).type === clusterType;
+}
+
+/** The engine puts the severity before a warning. */
+function messageOf({ urn, message }: { urn?: string; message: string }): Message {
+    const line = saidWithoutKeys({ message }).replace(/\s*\n\s*/g, " ");
+    return { about: urn ? partsOfUrn(urn).name : undefined, text: printable(line.replace(/^warning: /, "")) };
+}
+
+function recordIn(state?: { inputs: Inputs }): z.output<typeof attemptRecord> | undefined {
+    const input = state?.inputs.input;
+    return typeof input === "string" ? undefined : input;
 }
 
 /** Whether this only records a step or the drains, which the plan names anyway. */
@@ -182,7 +215,7 @@ function parsePlan(text: string): z.output<typeof planFile> {
     return parsed.data;
 }
 
-/** Hides private keys in an error message. The engine itself hides only the secrets that it knows. */
+/** Hides private keys in a message. The engine itself hides only the secrets that it knows. */
 function saidWithoutKeys({ message }: { message: string }): string {
     return message.trim().replace(/-----BEGIN [A-Z ]*PRIVATE KEY-----[\s\S]*?(-----END [A-Z ]*-----|$)/g, "[secret]");
 }

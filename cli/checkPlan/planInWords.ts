@@ -1,11 +1,13 @@
+import { someNames } from "../../components/cluster/summary";
 import { clusterType, foundingType, loadBalancerType, pkiType } from "../../components/pulumi/clusterTypes";
 import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
-import { stepTypes } from "../../components/pulumi/pluginTypes";
+import { stashType } from "../../components/pulumi/pluginTypes";
 import { changesElsewhere } from "./changesElsewhere";
 import { hostChanges } from "./hostChanges";
 import { isKept } from "./nodeFate";
-import { operations } from "./operations";
-import { isRenewalClock, ofKinds, type Part } from "./part";
+import { losses, operations, resourcesOnce } from "./operations";
+import { stopsApi } from "./outage";
+import { isRenewalClock, isStep, ofKinds, type Part } from "./part";
 import type { Plan } from "./plan";
 import { phaseOf } from "./rotation";
 
@@ -17,28 +19,52 @@ const roles: Record<string, string> = {
 };
 
 /**
- * Describes a plan in Markdown for a pull request: the preview's summary, then a line for each host and each other part.
- * It contains no values of the resources, except for Kubernetes versions.
+ * Describes a plan in Markdown for a pull request: the preview's messages, then a line for each host and each other part.
+ * These lines contain no values of the resources, except for Kubernetes versions.
  */
 export function planInWords(plan: Plan, parts: Part[], namesResources = false): string {
-    const { stack, counts, summaries, warnings, lacksLogin } = plan;
+    const { stack, counts, lacksLogin } = plan;
     const hidesUpdates = lacksLogin && counts.update > 0;
     const shown = hidesUpdates ? parts.flatMap((part) => withoutLoginUpdates(part, parts, plan)) : parts;
     const list = shown
-        .map((part) => `- ${lineOf(part, parts, plan)}${namesResources ? `\n  - ${operations(part)}` : ""}`)
+        .flatMap((part) => [
+            `- ${lineOf(part, parts, plan)}`,
+            ...[...(namesResources ? [operations(part)] : []), ...losses(part)].map((line) => `  - ${line}`),
+        ])
         .join("\n");
-    const hasOutage = summaries.some(({ text }) => text.includes(" with 1 master ")) && /restarts? its /.test(list);
     const paragraphs = [
         `### Plan of ${stack}`,
-        ...summaries.map(({ cluster, text }) => (summaries.length > 1 ? `**${cluster}**: ${text}` : text)).sort(),
-        ...warnings.map(({ cluster, text }) => `**Warning${summaries.length > 1 ? ` for ${cluster}` : ""}:** ${text}`),
+        ...notesOf(plan),
+        ...warningsOf(plan),
         list || (hidesUpdates ? "Nothing changes, as far as this preview can see." : "Nothing changes."),
-        hasOutage && "A cluster with one master has no API while that restarts.",
+        shown.some((part) => stopsApi(part, parts, plan)) &&
+            "A cluster with one master has no API while that restarts.",
         `Resources: ${[...counted(counts), `${counts.same ?? 0} unchanged`].join(", ")}`,
         hidesUpdates &&
             "This preview lacked the login key or known_hosts. So it counts unchanged steps as updates, and a new login or SSH address does not show (docs/ci.md).",
     ];
     return `${paragraphs.filter(Boolean).join("\n\n")}\n`;
+}
+
+function notesOf({ clusters, notes }: Plan): string[] {
+    return clusters.flatMap((cluster) =>
+        notes
+            .filter(({ about }) => about === cluster)
+            .map(({ text }) => (clusters.length > 1 ? `**${cluster}**: ${text}` : text)),
+    );
+}
+
+/** A provider can give the same warning for each of its resources. Their order differs from run to run. */
+function warningsOf({ clusters, warnings }: Plan): string[] {
+    const subjects = new Map<string, Set<string>>();
+    for (const { about, text } of warnings) {
+        const names = subjects.get(text) ?? new Set();
+        const isOnlyCluster = clusters.length === 1 && about === clusters[0];
+        subjects.set(text, about && !isOnlyCluster ? names.add(about) : names);
+    }
+    return [...subjects]
+        .map(([text, names]) => `**Warning${names.size > 0 ? ` for ${someNames([...names].sort())}` : ""}:** ${text}`)
+        .sort((one, other) => one.localeCompare(other, "en"));
 }
 
 function lineOf(part: Part, parts: Part[], plan: Plan): string {
@@ -54,19 +80,14 @@ function withoutLoginUpdates(part: Part, parts: Part[], plan: Plan): Part[] {
     const { rotation, renewal, encryption, etcdMembers } = changesElsewhere(part.node ?? "", parts, plan);
     const getKeys = rotation || renewal || encryption ? ofKinds(part, ["node", "maintain-etcd"]) : [];
     const resources = part.resources.filter(
-        (one) =>
-            one.operation !== "update" ||
-            !part.type ||
-            !one.types.some((type) => stepTypes.includes(type)) ||
-            one.hasNewInput ||
-            getKeys.includes(one),
+        (one) => one.operation !== "update" || !isStep(one) || one.hasNewInput || getKeys.includes(one),
     );
     return resources.length > 0 || part.component || etcdMembers ? [{ ...part, resources }] : [];
 }
 
-function countsOf({ component, resources }: Part): Plan["counts"] {
+function countsOf(part: Part): Plan["counts"] {
     const counts: Plan["counts"] = {};
-    for (const { operation } of component ? [component, ...resources] : resources) {
+    for (const { operation } of resourcesOnce(part)) {
         counts[operation] = (counts[operation] ?? 0) + 1;
     }
     return counts;
@@ -99,6 +120,7 @@ function otherTitle(type = ""): string {
         [clusterType]: "the cluster",
         [foundingType]: "cluster initialization",
         [pkiType]: "PKI",
+        [stashType]: "records of the cluster",
         "random:index/randomBytes:RandomBytes": "encryption keys",
         "": "outside the cluster",
     };

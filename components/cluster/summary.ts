@@ -32,11 +32,6 @@ export function summary(plan: ClusterPlan, { joined, isInitialized }: PreviousCl
     return `Kubernetes ${kubernetesVersion} at ${endpoint}, with ${size}. ${changes.join(" ") || "No host joins or leaves."}`;
 }
 
-/** Tells the summary from the other messages of a preview. */
-export function isSummary(message: string): boolean {
-    return /^Kubernetes \S+ at \S+, with \d+ master/.test(message);
-}
-
 /** A constructor cannot wait for the state, so a component learns too late that it could turn these settings on itself. */
 export function adviceForNewCluster(config: ClusterConfig, { isInitialized }: PreviousCluster): string[] {
     const advised = withDefaultsOfNewClusters(config, {});

@@ -1,4 +1,5 @@
-import { isSummary } from "../../../components/cluster/summary";
+import { clusterType } from "../../../components/pulumi/clusterTypes";
+import { parseUrn } from "../../../components/pulumi/urn";
 
 /** Fields of a step that check-plan reads. All other fields change from run to run. */
 interface Step {
@@ -11,6 +12,7 @@ interface Step {
 
 interface State {
     parent?: string;
+    dependencies?: string[];
     retainOnDelete?: boolean;
     inputs?: { update?: unknown; files?: Record<string, string> };
 }
@@ -27,9 +29,12 @@ export function reducedPlan(planFile: string): string {
     } = JSON.parse(planFile) as {
         steps: Step[];
         changeSummary: Record<string, number>;
-        diagnostics?: { message: string }[];
+        diagnostics?: { urn?: string; severity: string }[];
     };
-    const summaries = diagnostics.filter(({ message }) => isSummary(message));
+    // Warnings can have dates and temporary paths.
+    const notes = diagnostics.filter(
+        ({ urn = "", severity }) => severity === "info" && parseUrn(urn).type === clusterType,
+    );
     const lines = steps.map(({ op, urn, oldState, newState, diffReasons }) => {
         const [before, after] = [oldState, newState].map((state) => state?.inputs?.files);
         // Unknown files are a text.
@@ -44,18 +49,22 @@ export function reducedPlan(planFile: string): string {
             diffReasons: diffReasons?.sort(),
         });
     });
-    return `{"changeSummary":${JSON.stringify(changeSummary)},"diagnostics":${JSON.stringify(summaries)},"steps":[\n${lines.sort().join(",\n")}\n]}\n`;
+    return `{"changeSummary":${JSON.stringify(changeSummary)},"diagnostics":${JSON.stringify(notes)},"steps":[\n${lines.sort().join(",\n")}\n]}\n`;
 }
 
 /** @param changed paths of files whose text changes; it is replaced by `text` */
 function reduced(state: State | undefined, changed: string[], text: string): State | undefined {
     const update = state?.inputs?.update;
+    const maintains = typeof update === "string" && update.includes(" maintain ");
+    const ofMasters = state?.dependencies?.filter((urn) => /JoiningMaster.*-(stage|node)$/.test(urn));
+    const isOfMaster = state?.parent?.includes("JoiningMaster");
     return (
         state && {
             parent: state.parent,
+            dependencies: maintains && isOfMaster && text === "old" ? ofMasters?.sort() : undefined,
             retainOnDelete: state.retainOnDelete,
             inputs: {
-                ...(typeof update === "string" && update.includes(" maintain ") && { update }),
+                ...(maintains && { update }),
                 ...(changed.length > 0 && { files: Object.fromEntries(changed.sort().map((path) => [path, text])) }),
             },
         }

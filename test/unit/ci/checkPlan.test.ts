@@ -31,7 +31,7 @@ function judge(...steps: Step[]): Judgement {
     const diagnostics = ["prod", "prod-eu"].map((name) => ({
         urn: `urn:pulumi:prod::kubeadm-ha::kubeadm:index:KubeadmCluster::${name}`,
         severity: "info",
-        message: "Kubernetes 1.37.2 at 192.0.2.10:6443, with 1 master and 0 workers. m1 runs kubeadm init.",
+        message: "Kubernetes 1.37.2 at 192.0.2.10:6443, with 1 master and 0 workers. No host joins or leaves.",
     }));
     return judgePlan(JSON.stringify({ steps, changeSummary: {}, diagnostics }), { resources: true });
 }
@@ -83,7 +83,6 @@ describe("CI check of a plan", () => {
         for (const [expected, ...steps] of [
             [/\) only gets new scripts$/m, step("update", "host")],
             [/\) is drained, and stays cordoned$/m, step("update", "host"), step("create", "drain")],
-            [/\) runs kubeadm init$/m, { op: "create", urn: parent }],
             [/one master has no API/, step("update", "node"), encrypts("prod")],
             [/\) is uncordoned$/m, step("delete", "drain-undo")],
             [/\) gets other encryption keys, and restarts its control plane/, step("update", "node"), encrypts("prod")],
@@ -283,16 +282,5 @@ describe("CI check of a plan", () => {
             diffReasons: ["update"],
         };
         assert.match(JSON.stringify(judge(retry)), /rolling update/);
-    });
-
-    it("does not take a login key that CI lacks for a change of the hosts", () => {
-        const steps = ["hold", "host", "node"].map((name) => step("update", name));
-        const message = '"key" does not exist (paths are relative to the project); the preview continues without it';
-        const plan = { steps, changeSummary: { update: 3 }, diagnostics: [{ severity: "warning", message }] };
-        assert.match(
-            judgePlan(JSON.stringify(plan), {}).words,
-            /Nothing changes, as far as[\s\S]*lacked the login key/,
-        );
-        assert.match(judge(...steps).words, /has a new address or login/);
     });
 });
