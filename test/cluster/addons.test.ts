@@ -154,7 +154,7 @@ describePart("add-ons", { hosts: ["m1", "w1"], creates: true }, () => {
         );
         assert.equal(uids(), installed);
         cluster.up({ addons: before });
-        assert.doesNotMatch(cluster.kubectl("get", "crds", "--output=name"), /orders/);
+        cluster.kubectl("wait", "--for=delete", "crd/orders.example.com", "--timeout=60s");
         assert.equal(cluster.kubectl("get", "namespace/shop", "--output=jsonpath={.status.phase}"), "Active");
     });
 
