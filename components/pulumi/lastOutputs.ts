@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { ResourceInvokeRequest } from "@pulumi/pulumi/proto/resource_pb";
 import { getMonitor } from "@pulumi/pulumi/runtime/settings";
 import { keepSecretsOutOfDebugLog } from "./debugLog";
 import { isMocked } from "./mocks";
@@ -34,8 +35,28 @@ export async function lastResourceOutputs(): Promise<ResourceOutputs> {
 
 async function readOwnStack(call: string, argument: string): Promise<Record<string, unknown>> {
     keepSecretsOutOfDebugLog();
-    const { outputs } = await pulumi.runtime.invoke(`pulumi:pulumi:${call}`, { [argument]: fullStackName() });
+    const token = `pulumi:pulumi:${call}`;
+    refuseResourceReferences(token);
+    const { outputs } = await pulumi.runtime.invoke(token, { [argument]: fullStackName() });
     return outputs ?? {};
+}
+
+/** The program's connection to the engine. */
+interface Monitor {
+    invoke(request: ResourceInvokeRequest, answer: unknown): unknown;
+}
+
+/**
+ * Makes the engine answer this call with IDs in place of references to resources. The SDK would look each one up in this run, and
+ * fail the program for one that is not registered yet. Source: Pulumi's pkg/resource/deploy/source_eval.go, Invoke
+ */
+function refuseResourceReferences(token: string): void {
+    const monitor = getMonitor() as Monitor | undefined;
+    if (monitor) {
+        const invoke = monitor.invoke.bind(monitor);
+        monitor.invoke = (request, answer) =>
+            invoke(request.getTok() === token ? request.setAcceptresources(false) : request, answer);
+    }
 }
 
 export function fullStackName(): string {

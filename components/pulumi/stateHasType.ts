@@ -23,7 +23,8 @@ export function stateHasType(type: string): boolean | undefined {
         // Where Node.js finds the SDK. In the npm package, this file's own folder does not exist.
         cwd: join(__dirname, "..", ".."),
         // Without the engine's address, the SDK sends no debug messages, which would have the state's secrets.
-        env: { PULUMI_NODEJS_MONITOR: monitor },
+        // It could not look up the resources that the state refers to (lastOutputs.ts).
+        env: { PULUMI_NODEJS_MONITOR: monitor, PULUMI_DISABLE_RESOURCE_REFERENCES: "true" },
         encoding: "utf8",
         timeout: 120_000,
     });
