@@ -19,6 +19,7 @@ import { lastRecovered } from "../pki/recovered";
 import { silenceClosedChannel } from "../pulumi/closedChannel";
 import { clusterType } from "../pulumi/clusterTypes";
 import { keepSecretsOutOfDebugLog } from "../pulumi/debugLog";
+import { failWithAnyResource } from "../pulumi/failedResources";
 import { followRename } from "../pulumi/followRename";
 import { hideFields } from "../pulumi/hideFields";
 import { allowLateHandlers } from "../pulumi/lateRejections";
@@ -43,6 +44,7 @@ import { upgradeOrder } from "./upgradeOrder";
 // On loading, because a program may fail before it constructs a cluster.
 correctSdkFrames();
 allowLateHandlers();
+failWithAnyResource();
 
 export type { KubeadmClusterArgs };
 
@@ -99,6 +101,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
     constructor(name: string, args: KubeadmClusterArgs, opts?: pulumi.ComponentResourceOptions) {
         keepSecretsOutOfDebugLog();
         silenceClosedChannel();
+        failWithAnyResource();
         const inputs = readInputs(name, args);
         const resources: pulumi.Resource[] = [];
         super(clusterType, name, factsForPlan(inputs), withTransformations(opts, resources, inputs.recovery));

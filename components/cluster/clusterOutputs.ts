@@ -6,6 +6,7 @@ import { maintainedVersion } from "../hostFiles/maintainCommand";
 import type { ClusterContext } from "../nodes/clusterContext";
 import { certificatesEnd } from "../nodes/joiningMaster";
 import { certificateWarnings, type Ends, lastingCertificateWarnings } from "../pki/certificateWarnings";
+import { requireNoFailure } from "../pulumi/failedResources";
 import { throwWithFixedMessage } from "../pulumi/fixedMessage";
 import { secretIfAny } from "../pulumi/keepSecret";
 import { beforeLeaving, type LeavingArgs } from "./beforeLeaving";
@@ -72,6 +73,7 @@ export function endRun(
     const accepted = pulumi.all(joined.all.map(({ urn }) => urn)).apply(async () => {
         const { previous, record } = await checked;
         await tainted;
+        requireNoFailure();
         if (leavingNodes(args.plan, previous).length > 0) {
             await settled;
         }

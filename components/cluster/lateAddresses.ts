@@ -6,6 +6,7 @@ import { apiServerPort } from "../../config/schema/formats";
 import { secretSettings } from "../../config/schema/stack";
 import { ConfigError } from "../../config/validation/configError";
 import { notKnown } from "../machines/machineRecord";
+import { failWithAnyResource, requireNoFailure } from "../pulumi/failedResources";
 import type { KubeadmClusterArgs } from "./cluster";
 
 /** Settings that may be Outputs of resources in the same program, such as machines. */
@@ -25,15 +26,19 @@ export type LateClusterArgs = LateAddresses<ClusterConfig> & Omit<KubeadmCluster
  * Waits for the Outputs in a cluster's arguments, except for secrets. In a preview, some may not be known yet. Then addresses
  * and host keys get valid stand-ins, so that the plan has all resources.
  * @returns the arguments, and the paths with stand-ins: "masters[0].host"
- * @throws ConfigError if another setting is not known, or a secret
+ * @throws ConfigError if another setting is not known, or a secret; RunError if one is not known after a failure
  */
 export async function knownAddresses(args: LateClusterArgs): Promise<{ known: KubeadmClusterArgs; unknown: string[] }> {
+    failWithAnyResource();
     const { machines, ...given } = args;
     const reader = new Reader();
     const known: Record<string, unknown> = {};
     for (const [name, value] of Object.entries(given)) {
         const isSecret = secretSettings.some((secret) => secret === name);
         known[name] = isSecret ? await secretOf(value) : await reader.read(value, name);
+    }
+    if (reader.unknown.length > 0) {
+        requireNoFailure(); // the run would take the stand-ins for new machines
     }
     addIpv6StandIns(known as Partial<ClusterConfig>, reader.unknown);
     return {

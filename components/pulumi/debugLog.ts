@@ -1,5 +1,7 @@
 import log = require("@pulumi/pulumi/log");
 
+import { sdkCopies } from "./sdkCopies";
+
 type Log = Pick<typeof log, "debug">;
 
 const guarded = new WeakSet<Log>();
@@ -10,7 +12,7 @@ const guarded = new WeakSet<Log>();
  * the log.
  */
 export function keepSecretsOutOfDebugLog(): void {
-    for (const [folder, copy] of loadedCopies()) {
+    for (const [folder, copy] of sdkCopies<Log>("log/index.js", log)) {
         if (guarded.has(copy)) {
             continue;
         }
@@ -25,16 +27,6 @@ export function keepSecretsOutOfDebugLog(): void {
             );
         }
     }
-}
-
-/** If a project has another version of the SDK than ours, npm installs both, and @pulumi/tls may use either. */
-function loadedCopies(): [folder: string, copy: Log][] {
-    const copies = Object.entries(require.cache ?? {}).flatMap(([file, loaded]): [string, Log][] => {
-        const folder = /^(.*@pulumi[/\\]pulumi)[/\\]log[/\\]index\.js$/.exec(file)?.[1];
-        return folder && loaded ? [[folder, loaded.exports]] : [];
-    });
-    // In a bundle, ours is not a file.
-    return [...copies, ["@pulumi/pulumi", log]];
 }
 
 /** Removes what follows "resp:" in "RegisterResource RPC finished: NAME; err: ERROR, resp: …". */

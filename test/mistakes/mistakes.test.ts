@@ -139,6 +139,7 @@ describe(`mistakes in Pulumi commands, with the engine, the hosts' guards and ru
     it("refuses a component that is renamed without an alias, until that is undone", () => {
         nameComponent("renamed");
         twice(() => fails(/renamed the component or the project/, "up"));
+        fails(/so no host leaves/, "up", "--continue-on-error");
         nameComponent("slip");
         succeeds("up");
         assertNothingUndone();
