@@ -1,4 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
+import { addressDigest } from "../../components/machines/machineRecord";
+import type { Connection } from "../../components/ssh/connection";
 import { shownHostKey } from "../../components/ssh/firstContact";
 import type { Login } from "../../components/ssh/runOnHosts";
 import { SshAccess } from "../../components/ssh/sshAccess";
@@ -35,11 +37,20 @@ export function hostsOfStack(settings: Record<string, string>, clusters = (): Cl
     const plan = planCluster(config, masterCount);
     const access = new SshAccess(plan, secrets);
     if (plan.ssh.hostKeys === "firstUse") {
-        const known = clusters()[0]?.hostKeys;
+        const [cluster] = clusters();
         // Without a key, the login fails, and says why.
-        access.firstUse.readFrom(async (owner, to) => known?.[owner] ?? shownHostKey(to, 0).catch(() => ""));
+        access.firstUse.readFrom(
+            async (owner, to) => trustedKey(cluster, owner, to) ?? shownHostKey(to, 0).catch(() => ""),
+        );
     }
     return { plan, loginOf: (name) => access.login(name) };
+}
+
+/** As in `pulumi up`, the key of a mistyped address does not count for a host that is not set up yet. */
+function trustedKey(cluster: ClusterInState | undefined, owner: string, to: Connection): string | undefined {
+    const address = cluster?.addresses?.[owner];
+    const isSetUp = cluster && hostsOf(cluster).some(({ name }) => name === owner);
+    return !isSetUp && address && address !== addressDigest(to) ? undefined : cluster?.hostKeys?.[owner];
 }
 
 /** @throws Error if the state does not have the cluster's configuration */

@@ -45,6 +45,8 @@ export interface ClusterInState {
     applied?: AppliedConfig;
     /** Those that were trusted on first use. */
     hostKeys?: MachineRecord["hostKeys"];
+    /** Digests of the addresses at which they were read, by the name of the host. */
+    addresses?: Record<string, string | undefined>;
     adopted?: true;
     /** Set if etcd does not run on the masters, also if the user has set it up. */
     hasExternalEtcd?: true;
@@ -102,9 +104,11 @@ export function clustersInState(exported: string): ClusterInState[] {
                 .flatMap((master) => host(master, "host") ?? [])
                 .sort((one, other) => one.name.localeCompare(other.name, "en", { numeric: true }));
             const key = parts.find(({ urn }) => nameInUrn(urn) === snapshotKeyName(cluster))?.outputs?.base64;
-            const hostKeys = trustedKeys([...parts, ...(members ?? [])], resources);
+            const machines = machinesOf(cluster, [...parts, ...(members ?? [])], resources);
+            const hostKeys = machines.flatMap(([, record]) => Object.entries(record?.hostKeys ?? {}));
+            const addresses = Object.fromEntries(machines.map(([name, record]) => [name, record?.address]));
             return {
-                ...(hostKeys.length > 0 && { hostKeys: Object.fromEntries(hostKeys) }),
+                ...(hostKeys.length > 0 && { hostKeys: Object.fromEntries(hostKeys), addresses }),
                 ...(key !== undefined && {
                     snapshotKey: ageKey(Buffer.from(revealed(key) as string, "base64")).identity,
                 }),
@@ -147,14 +151,19 @@ interface StepState {
     lastStdin: string;
 }
 
-/** The host keys in the records of these hosts' machines. */
-function trustedKeys(hosts: Resource[], resources: Resource[]): [owner: string, key: string][] {
+/** The records of these hosts' machines. */
+function machinesOf(
+    cluster: string,
+    hosts: Resource[],
+    resources: Resource[],
+): [host: string, record?: MachineRecord][] {
     const parents = new Set(hosts.map(({ urn }) => urn));
     return resources
         .filter(({ urn, parent = "" }) => parents.has(parent) && kindOf(nameInUrn(urn), nameInUrn(parent), ["machine"]))
-        .flatMap(({ outputs }) =>
-            Object.entries((revealed(outputs?.input) as MachineRecord | undefined)?.hostKeys ?? {}),
-        );
+        .map(({ parent = "", outputs }) => [
+            nameInUrn(parent).slice(cluster.length + 1),
+            revealed(outputs?.input) as MachineRecord | undefined,
+        ]);
 }
 
 /** In a state before version 0.3.0, a worker can lack its component. */

@@ -1,8 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
 import { fingerprint, type HostKey, parseHostKey } from "../../config/schema/hostKey";
+import { type SshEndpoint, sshEndpoints } from "../../config/ssh/sshEndpoint";
 import { shortDigest } from "../hostFiles/shortDigest";
 import { Machine } from "../machines/machine";
-import { hasNewInstance, type MachineFacts, notKnown } from "../machines/machineRecord";
+import { addressDigest, type MachineFacts, needsNewHostKey, notKnown } from "../machines/machineRecord";
 import { resourceDigests } from "../machines/resourceDigests";
 import { throwWithFixedMessage } from "../pulumi/fixedMessage";
 import type { ResourceOutputs } from "../pulumi/lastOutputs";
@@ -18,11 +19,13 @@ export function readMachines(
     previous: PreviousCluster,
     state: ResourceOutputs,
 ): Promise<MachineFacts[]> {
+    const endpoints = sshEndpoints(inputs.plan);
     return Promise.all(
         hostsWithMachines(inputs).map(async ({ name, role, instance }) => ({
             name,
             role,
             instance: instance && instance !== notKnown ? shortDigest(instance) : instance,
+            address: addressDigest(endpoints.get(name) as SshEndpoint),
             ...(await resourceDigests(inputs.sources.get(name) ?? [], state)),
             former: previous.machines.get(name),
             isPrepared: previous.hosts.has(name),
@@ -64,7 +67,7 @@ function hostsWithMachines({
 }
 
 function recordedKey(owner: string, { machines, previous }: CheckedState): string | undefined {
-    if (machines.some((machine) => machine.name === owner && hasNewInstance(machine))) {
+    if (machines.some((machine) => machine.name === owner && needsNewHostKey(machine))) {
         return undefined;
     }
     return [...previous.machines.values()].find(({ hostKeys }) => hostKeys?.[owner])?.hostKeys?.[owner];

@@ -1,11 +1,27 @@
 import type { ClusterPlan } from "../../config/clusterPlan";
 import type { Role } from "../hostFiles/hostSettings";
 import { hasChangedResources, hasNewInstance, type MachineFacts } from "../machines/machineRecord";
+import type { Reuse } from "./reusedMachines";
 import { someNames } from "./summary";
 import { batchSize } from "./upgradeOrder";
 
-/** Ends each warning about machines and their data. `check-plan` repeats the messages that have it. */
+/** Ends each warning about machines and their data. */
 export const seeMachines = "See docs/machines.md";
+
+const newMachines =
+    "give both the host and its machine's Pulumi resource a new name, and a new address if you set one, so that the new machine is created beside the old one";
+
+/** Why a preview must fail if hosts are renamed on their machines. */
+export function reuseRefusals(reuses: Reuse[]): string[] {
+    if (reuses.length === 0) {
+        return [];
+    }
+    const pairs = someNames(reuses.map(({ leaving, successor }) => `${successor} (of ${leaving})`));
+    return [
+        `These hosts get the machine or address of a host that leaves: ${pairs}. A host leaves at the end of the run, and needs its disk until then.`,
+        `To replace a host, ${newMachines}. To use a machine again, remove its host in one run, and add it in the next. If a disk is gone already, restore the former entry with 'lost: true', or follow docs/recovery.md. ${seeMachines}`,
+    ];
+}
 
 /** Why a preview must fail. In a run it is too late: the machines have changed before the cluster sees them. */
 export function machineRefusals(
@@ -19,9 +35,9 @@ export function machineRefusals(
     const limit = batchSize(upgrade, workers.length);
     const refusals = [
         withData.length > 0 &&
-            `The instance of ${someNames(withData)} changes, or is not known. A master or etcd host loses its data with its disk, and allowLossOf does not cover that. Give the new machines new names: then they join before the old ones leave. If a disk is gone already, set 'lost: true' on its host, or follow docs/recovery.md.`,
+            `The instance of ${someNames(withData)} changes, or is not known. A master or etcd host loses its data with its disk, and allowLossOf does not cover that. To replace it, ${newMachines}, and joins before that leaves. If a disk is gone already, set 'lost: true' on its host, or follow docs/recovery.md.`,
         ofWorkers.length > limit &&
-            `${someNames(ofWorkers)} would get new disks at the same time, without a drain, but upgrade.maxUnavailable is ${limit}. Change fewer in one run, give the new machines new names, or list them in allowLossOf.`,
+            `${someNames(ofWorkers)} would get new disks at the same time, without a drain, but upgrade.maxUnavailable is ${limit}. Change fewer in one run, or list them in allowLossOf. To replace a worker with a drain, ${newMachines}.`,
         ofBalancers.length === loadBalancers.length &&
             notAllowed(ofBalancers).length > 0 &&
             `Every load balancer would get a new disk, so the cluster would have no endpoint for a while. Keep one as it is, or set allowLossOf: [${ofBalancers.join(", ")}].`,
@@ -34,10 +50,18 @@ export function machineWarnings(machines: MachineFacts[]): string[] {
     const unsure = machines.filter(
         (one) => one.isInUse && !(one.instance && one.former?.instance) && hasChangedResources(one),
     );
+    const changedTogether = (role: Role): string[] => {
+        const changed = machines.filter((one) => one.isInUse && one.role === role && hasChangedResources(one));
+        return changed.length > 1 ? changed.map(({ name }) => name) : [];
+    };
     const messages: [hosts: string[], message: string][] = [
         [
             unsure.map(({ name }) => name),
             "a resource that the host comes from changes. If its machine gets a new disk, all data on it is lost. Set 'instance' to guard against that",
+        ],
+        [
+            [...changedTogether("master"), ...changedTogether("etcd")],
+            "their machines change at the same time. If that restarts them, as a resize does, the cluster is down until they return. Change one machine in each run",
         ],
         [
             withNewDisks(machines, "worker"),

@@ -1,4 +1,6 @@
+import { unwrapRpcSecret } from "@pulumi/pulumi/runtime/rpc";
 import type { ClusterPlan } from "../../config/clusterPlan";
+import { hostAndPortOf } from "../../config/schema/formats";
 import type { Taint } from "../../config/schema/pool";
 import type { NetworkPart } from "../addons/networkChange";
 import type { AddonResource } from "../addons/ownership";
@@ -12,6 +14,7 @@ import { etcdMemberType, masterType } from "../pulumi/nodeTypes";
 import { stashType, stepTypes } from "../pulumi/pluginTypes";
 import type { Kind } from "../pulumi/resourceNames";
 import { parseUrn, type Urn } from "../pulumi/urn";
+import type { Connection } from "../ssh/connection";
 import type { AppliedConfig } from "./clusterRecord";
 
 /** A cluster as the last run has left it in the state. Names of resources lack that of the cluster: "m1-join". */
@@ -50,6 +53,8 @@ export interface PreviousCluster {
 export interface PreviousHost {
     name: string;
     role: Role;
+    /** host:port of its sshd. */
+    address?: string;
     /** Of a node. */
     kubernetesVersion?: string;
 }
@@ -122,13 +127,20 @@ export function joinedMasters({ hosts, joined }: PreviousCluster): PreviousHost[
     return [...hosts.values()].filter(({ name, role }) => role === "master" && joined.has(name));
 }
 
-/** The masters and workers that have joined, and are no longer in the configuration. */
-export function leavingNodes(
-    { masters, workers, lost }: ClusterPlan,
-    { hosts, joined }: PreviousCluster,
-): PreviousHost[] {
-    const listed = new Set([...masters, ...workers, ...lost].map(({ name }) => name));
-    return [...hosts.values()].filter(({ name, role }) => role !== "etcd" && joined.has(name) && !listed.has(name));
+/** The hosts that have joined or are load balancers, and are no longer in the configuration. */
+export function leavingHosts(plan: ClusterPlan, { hosts, joined }: PreviousCluster): PreviousHost[] {
+    const { masters, workers, etcdHosts, loadBalancers, lost, lostLoadBalancers } = plan;
+    const listed = new Set(
+        [masters, workers, etcdHosts, loadBalancers, lost, lostLoadBalancers].flat().map(({ name }) => name),
+    );
+    return [...hosts.values()].filter(
+        ({ name, role }) => (role === "load-balancer" || joined.has(name)) && !listed.has(name),
+    );
+}
+
+/** The masters and workers among the hosts that leave. */
+export function leavingNodes(plan: ClusterPlan, previous: PreviousCluster): PreviousHost[] {
+    return leavingHosts(plan, previous).filter(({ role }) => role === "master" || role === "worker");
 }
 
 /** Finds the hosts by their first steps. A later one can be mistaken: "w2-check-join" is no join of "w2-check". */
@@ -140,9 +152,13 @@ function hostsOf(steps: Resource[]): Pick<PreviousCluster, "hosts" | "joined"> {
         const name = /^(.+)-(host|prepare|install-load-balancer)$/.exec(step.name)?.[1];
         if (name) {
             const role = roles[step.types[step.types.length - 2]] ?? "worker";
+            // The plugin keeps a connection only with a delete, which an etcd host's first step does not have.
+            const saved = step.outputs.connection ?? stepOf(name, "reset")?.outputs.connection;
+            const to: Connection | undefined = unwrapRpcSecret(saved); // the SDK leaves a secret with secrets in it wrapped
             hosts.set(name, {
                 name,
                 role,
+                address: to && hostAndPortOf(to.host, to.port ?? 22),
                 kubernetesVersion: maintainedVersion(String(stepOf(name, "node")?.outputs.update)),
             });
         }

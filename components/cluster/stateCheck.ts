@@ -17,10 +17,11 @@ import { type ClusterRecord, checkedRecord } from "./clusterRecord";
 import { refuseFailingJoins } from "./failingJoins";
 import type { FirstMaster } from "./firstMaster";
 import { withoutStandIns } from "./lateAddresses";
-import { machineRefusals, machineWarnings } from "./machineGuard";
+import { machineRefusals, machineWarnings, reuseRefusals } from "./machineGuard";
 import { checkBroughtKeys, checkManagedAdoption } from "./managedAdoption";
 import { checkMasterReplacement } from "./masterReplacement";
 import { type PreviousCluster, previousCluster } from "./previousCluster";
+import { reusedMachines } from "./reusedMachines";
 import { migrationWarnings, refuseRunnerMismatch } from "./runnerChoice";
 import { adviceForNewCluster, endpointMessages, summary } from "./summary";
 import { checkVersion } from "./versionSkew";
@@ -70,7 +71,9 @@ async function readAndCompare(cluster: pulumi.Resource, args: StateCheckArgs): P
     const broughtKeys = checkBroughtKeys(args, previous);
     const upgrade = checkVersion(plan, previous);
     const machines = await readMachines(args, previous, state);
-    const refusals = pulumi.runtime.isDryRun() ? machineRefusals(plan, machines) : [];
+    const refusals = pulumi.runtime.isDryRun()
+        ? [...reuseRefusals(reusedMachines(plan, previous, machines)), ...machineRefusals(plan, machines)]
+        : [];
     if (refusals.length > 0) {
         throw new pulumi.RunError(refusals.join("\n"));
     }

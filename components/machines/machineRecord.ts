@@ -1,4 +1,5 @@
 import type { Role } from "../hostFiles/hostSettings";
+import { shortDigest } from "../hostFiles/shortDigest";
 
 /** Stands for an `instance` or a `providerId` in a preview. */
 export const notKnown = "not-known-yet";
@@ -9,7 +10,11 @@ export interface MachineRecord {
     instance?: string;
     /** Digest of the outputs of the resources that the host comes from. */
     resources?: string;
-    /** Number of times that either has changed. */
+    /** Digests of the types and names of those resources. */
+    sources?: string[];
+    /** Digest of host:port. */
+    address?: string;
+    /** Number of times that the instance or the outputs have changed. */
     changes: number;
     /** Number of times that the host was set up again. */
     rebuilds: number;
@@ -18,12 +23,14 @@ export interface MachineRecord {
 }
 
 /** A machine in this run, and what the state has of its host. */
-export interface MachineFacts extends Pick<MachineRecord, "instance" | "resources"> {
+export interface MachineFacts extends Pick<MachineRecord, "instance" | "resources" | "sources" | "address"> {
     name: string;
     role: Role;
     former?: MachineRecord;
     /** Digest of the outputs that the same resources had before this run. */
     resourcesBefore?: string;
+    /** Those of its sources that existed before this run, with other outputs. */
+    changedSources?: string[];
     isPrepared: boolean;
     /** Whether the host has joined, or is set up as a load balancer. */
     isInUse: boolean;
@@ -33,17 +40,27 @@ export function hasNewInstance({ instance, former }: MachineFacts): boolean {
     return instance === notKnown || (instance !== undefined && instance !== (former?.instance ?? instance));
 }
 
+/** Whether the host key that was trusted on first use belongs to another machine: a former one, or one at a mistyped address. */
+export function needsNewHostKey(machine: MachineFacts): boolean {
+    return hasNewInstance(machine) || (!machine.isPrepared && machine.address !== machine.former?.address);
+}
+
+export function addressDigest({ host, port }: { host: string; port?: number }): string {
+    return shortDigest(`${host} ${port}`);
+}
+
 /** A resource that was only renamed has no outputs in the state, but the recorded digest. */
 export function hasChangedResources({ resources, resourcesBefore, former }: MachineFacts): boolean {
     return resources !== resourcesBefore && resources !== former?.resources;
 }
 
 export function nextRecord(machine: MachineFacts): MachineRecord {
-    const { instance, resources, former, resourcesBefore } = machine;
+    const { instance, resources, sources, address, former, resourcesBefore } = machine;
     const hasChanged = hasNewInstance(machine) || resources !== (former?.resources ?? resourcesBefore);
     return {
         ...(instance && { instance }),
-        ...(resources && { resources }),
+        ...(resources && { resources, sources }),
+        address,
         changes: (former?.changes ?? 0) + Number(hasChanged || instance !== former?.instance),
         rebuilds: machine.isPrepared
             ? rebuildsOf(machine, instance && former?.instance ? hasNewInstance(machine) : hasChanged)

@@ -1,21 +1,37 @@
 import { createHash } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
+import { shortDigest } from "../hostFiles/shortDigest";
 import type { ResourceOutputs } from "../pulumi/lastOutputs";
 import { resolved } from "../pulumi/resolved";
+import { parseUrn } from "../pulumi/urn";
 import type { MachineFacts } from "./machineRecord";
 
 /** Digests of the outputs of these resources, now and before this run. */
 export async function resourceDigests(
     resources: pulumi.Resource[],
     state: ResourceOutputs,
-): Promise<Pick<MachineFacts, "resources" | "resourcesBefore">> {
+): Promise<Pick<MachineFacts, "resources" | "resourcesBefore" | "sources" | "changedSources">> {
     // A component registers its outputs at any time.
     const custom = resources.filter((resource) => !pulumi.ComponentResource.isInstance(resource));
     const urns = [...new Set(await Promise.all(custom.map(({ urn }) => resolved(urn))))];
     const before = urns.map((urn) => state[urn]?.outputs);
     // An engine may not return a resource that is only read.
     const now = await Promise.all(urns.map((urn, index) => presentOutputs(urn).catch(() => before[index])));
-    return urns.length === 0 ? {} : { resources: digestOf(now), resourcesBefore: digestOf(before) };
+    const changed = urns.filter((_, index) => before[index] && digestOf([now[index]]) !== digestOf([before[index]]));
+    return urns.length === 0
+        ? {}
+        : {
+              resources: digestOf(now),
+              resourcesBefore: digestOf(before),
+              sources: urns.map(sourceOf).sort(),
+              changedSources: changed.map(sourceOf),
+          };
+}
+
+/** Without the names of the stack and the project, which can change. */
+function sourceOf(urn: string): string {
+    const { types, name } = parseUrn(urn);
+    return shortDigest(JSON.stringify([types, name]));
 }
 
 /** Asks the engine, because a program in another language passes only URNs. Source: Pulumi's pkg/resource/deploy/builtins.go */

@@ -35,20 +35,36 @@ describe("ssh.hostKeys: firstUse", function () {
     });
 
     it("refuses another key than that in the state, until the instance changes", () => {
-        const state = JSON.parse(cluster.stack.export());
-        const { inputs, outputs } = state.deployment.resources.find(({ urn }) => urn.endsWith("-w1-machine"));
-        inputs.input.hostKeys.w1 = outputs.input.hostKeys.w1 = otherKey;
-        cluster.stack.import(JSON.stringify(state));
+        recordOtherKey("w1");
         assert.match(cluster.stack.status().output, /host key mismatch: 127.0.0.21/);
         assert.match(cluster.stack.up().output, /host key mismatch/);
         configure("b");
         assert.deepEqual(trustedByUp(), ["w1"]);
     });
 
-    function configure(instance = "a") {
+    it("reads the key again if the address of a host that is not set up is corrected", () => {
+        const add = (host) => configure("b", [{ name: "w2", host }]);
+        cluster.hosts.fail("127.0.0.99");
+        add("127.0.0.99");
+        assert.match(cluster.stack.up().output, /Trusts the host key of w2/);
+        recordOtherKey("w2");
+        assert.match(cluster.stack.up().output, /host key mismatch/);
+        add("127.0.0.22");
+        assert.doesNotMatch(cluster.stack.command("check", "w2").stdout, /mismatch/);
+        assert.deepEqual(trustedByUp(), ["w2"]);
+    });
+
+    function recordOtherKey(name) {
+        const state = JSON.parse(cluster.stack.export());
+        const { inputs, outputs } = state.deployment.resources.find(({ urn }) => urn.endsWith(`-${name}-machine`));
+        inputs.input.hostKeys[name] = outputs.input.hostKeys[name] = otherKey;
+        cluster.stack.import(JSON.stringify(state));
+    }
+
+    function configure(instance = "a", more = []) {
         const config = cluster.config({ runner: "command" }, ["m1"]);
         const bastion = { host: "127.0.0.2", port: cluster.hosts.port };
-        const workers = [{ name: "w1", host: "127.0.0.21", instance, ssh: { bastion } }];
+        const workers = [{ name: "w1", host: "127.0.0.21", instance, ssh: { bastion } }, ...more];
         cluster.configure({ ...config, workers, ssh: { ...config.ssh, hostKeys: "firstUse" } });
     }
 

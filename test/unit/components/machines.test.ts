@@ -1,7 +1,8 @@
 import { strict as assert } from "node:assert";
 import { volumesOn } from "../../../components/cluster/localVolumes";
-import { machineRefusals } from "../../../components/cluster/machineGuard";
+import { machineRefusals, machineWarnings } from "../../../components/cluster/machineGuard";
 import { checkMasterReplacement } from "../../../components/cluster/masterReplacement";
+import { reusedMachines } from "../../../components/cluster/reusedMachines";
 import { Machine } from "../../../components/machines/machine";
 import { nextRecord, notKnown } from "../../../components/machines/machineRecord";
 import { resolved } from "../../../components/pulumi/resolved";
@@ -48,6 +49,46 @@ describe("a new instance", () => {
             rebuilds(changed("w1", { isPrepared: false }), changed("w1", { instance: undefined })),
             [0, 0],
         );
+    });
+});
+
+describe("machines that change, but keep their instance", () => {
+    const resized = (...names) =>
+        machineWarnings(names.map((name) => changed(name, { instance: "a", resources: "2", resourcesBefore: "1" })));
+
+    it("are warned of if they are those of several masters or etcd hosts", () => {
+        assert.match(resized("m1", "m2", "w1").join(), /^m1, m2: their machines change at the same time/);
+        assert.match(resized("m1", "e1", "e2").join(), /^e1, e2: their machines/);
+        assert.deepEqual(resized("m1", "e1", "w1", "w2"), []);
+    });
+});
+
+describe("the machine of a host that leaves", () => {
+    const masters = [{ name: "m1", host: "192.0.2.11" }];
+    /** w1 at 192.0.2.21 leaves, and w2 is listed. */
+    function successors(host, records = {}, machine = undefined) {
+        const previous = previousWith(["m1", "w1"], { "w1-host": { connection: { host: "192.0.2.21", port: 22 } } });
+        const plan = planCluster(smallCluster({ masters, workers: [{ name: "w2", host }] }));
+        const machines = machine ? [{ name: "w2", role: "worker", ...machine }] : [];
+        return reusedMachines(plan, { ...previous, machines: new Map(Object.entries(records)) }, machines).map(
+            ({ successor }) => successor,
+        );
+    }
+
+    it("is recognized by its address", () => {
+        assert.deepEqual([successors("192.0.2.21"), successors("192.0.2.22")], [["w2"], []]);
+    });
+
+    it("is recognized by a resource that changes, but not by one that stays or that other hosts come from", () => {
+        const records = { m1: { sources: ["bastion"] }, w1: { sources: ["bastion", "key", "server"] } };
+        const changing = (...changedSources) => successors("192.0.2.22", records, { changedSources });
+        assert.deepEqual([changing("server"), changing("bastion"), changing()], [["w2"], [], []]);
+    });
+
+    it("is recognized in a record of version 0.4.0", () => {
+        const machine = { resources: "new", resourcesBefore: "old", changedSources: ["server"] };
+        assert.deepEqual(successors("192.0.2.22", { w1: { resources: "old" } }, machine), ["w2"]);
+        assert.deepEqual(successors("192.0.2.22", { w1: { resources: "old" }, m1: { resources: "old" } }, machine), []);
     });
 });
 
