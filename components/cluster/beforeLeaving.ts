@@ -1,5 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { ClusterPlan } from "../../config/clusterPlan";
 import { stepInput } from "../hostFiles/delivery";
+import { requireNoFailure } from "../pulumi/failedResources";
 import { resolved } from "../pulumi/resolved";
 import { allSucceed } from "../pulumi/waiting";
 import type { AnyMaster } from "../ssh/anyMaster";
@@ -9,7 +11,7 @@ import { hasReadyNode, problemOfNewNodes } from "../workloads/newNodes";
 import { type LocalVolume, volumesOn } from "./localVolumes";
 import { seeMachines } from "./machineGuard";
 import { replacesAllMasters, takesSnapshots } from "./masterReplacement";
-import { leavingNodes, type PreviousCluster } from "./previousCluster";
+import { leavingHosts, leavingNodes, type PreviousCluster } from "./previousCluster";
 import { drainLeaving } from "./removal";
 import type { RunContext } from "./sharedResources";
 import { someNames } from "./summary";
@@ -25,7 +27,7 @@ const readyLimits = { beforeRemoval: 300, otherwise: 120 };
 /**
  * Waits until the cluster runs pods as before, then looks after the pods and the data of the nodes that leave. Pulumi deletes nothing
  * before the program has succeeded. These are no resources: any master will do, and a delete has only the inputs of an earlier run.
- * @throws RunError if pods or data would be lost without the user's consent
+ * @throws RunError after a failure, or if pods or data would be lost without the user's consent
  */
 export async function beforeLeaving(
     context: LeavingArgs,
@@ -40,27 +42,39 @@ export async function beforeLeaving(
     const hasSucceeded = await allSucceed(await context.resources);
     await context.waits.finished();
     drains.end(hasSucceeded);
+    requireNoFailure();
+    if (!hasSucceeded) {
+        return refuseLeaving(leavingHosts(plan, previous).map(({ name }) => name));
+    }
     const leaving = leavingNodes(plan, previous).map(({ name }) => name);
-    if (hasSucceeded) {
-        await waitForNewNodes(leaving, context, previous, cluster);
-    }
-    if (leaving.length > 0) {
-        await checkVolumes(leaving, context, previous, cluster);
-    }
-    if (leaving.length > 0 && drains.rollouts && hasSucceeded) {
-        await drainLeaving(context, previous, cluster);
+    const added = addedNodes(plan, previous);
+    await waitForNewNodes(added, leaving, context, previous, cluster);
+    const volumes = leaving.length > 0 ? await checkVolumes(leaving, context, previous, cluster) : [];
+    if (leaving.length > 0 && drains.rollouts) {
+        const removal = { isReplacement: added.length > 0, lostClaims: volumes.flatMap(({ claim }) => claim ?? []) };
+        await drainLeaving(context, previous, removal, cluster);
     }
     if (replacesAllMasters(plan, previous) && takesSnapshots(plan)) {
         await takeSnapshot(context, cluster);
     }
 }
 
+/** For steps that did not run, although no failure is known: `--target`, or a machine of a program in another language. */
+function refuseLeaving(hosts: string[]): void {
+    if (hosts.length > 0) {
+        throw new pulumi.RunError(
+            `No host leaves, because steps of this run have failed or were left out. To remove ${someNames(hosts)}, run 'pulumi up' again, without --target or --exclude.`,
+        );
+    }
+}
+
+/** Returns the volumes whose loss is accepted. */
 async function checkVolumes(
     leaving: string[],
     { plan, anyMaster }: RunContext,
     previous: PreviousCluster,
     cluster: pulumi.Resource,
-): Promise<void> {
+): Promise<LocalVolume[]> {
     const volumes = await findVolumes(leaving, anyMaster);
     const lines = volumes.map(
         ({ nodes, description }) => `With ${someNames(nodes)}, the cluster loses ${description}.`,
@@ -75,18 +89,28 @@ async function checkVolumes(
     for (const line of lines) {
         pulumi.log.warn(`${line} The files stay on the host until its machine is deleted`, cluster);
     }
+    return volumes;
+}
+
+/** Also those that have joined in a run that did not get to its end. */
+function addedNodes(plan: ClusterPlan, { applied, joined }: PreviousCluster): string[] {
+    const former = applied && [
+        ...applied.config.masters.slice(0, applied.masterCount),
+        ...(applied.config.workers ?? []),
+    ];
+    const listed = former?.map(({ name }) => name);
+    return [...plan.masters, ...plan.workers]
+        .map(({ name }) => name)
+        .filter((name) => !joined.has(name) || (listed && !listed.includes(name)));
 }
 
 async function waitForNewNodes(
+    added: string[],
     leaving: string[],
     { plan, anyMaster }: RunContext,
-    { applied, joined, machines }: PreviousCluster,
+    { joined }: PreviousCluster,
     cluster: pulumi.Resource,
 ): Promise<void> {
-    const listed = applied && [...applied.config.masters, ...(applied.config.workers ?? [])].map(({ name }) => name);
-    const added = [...plan.masters, ...plan.workers]
-        .map(({ name }) => name)
-        .filter((name) => !joined.has(name) || (listed && !listed.includes(name)));
     const isLeftToUser = plan.network.cni === "none" || (plan.cloudProvider === "external" && plan.addons.length === 0);
     // A cluster that has had nodes may have got its network from the user since.
     if (added.length === 0 || (isLeftToUser && !(joined.size > 0 && (await hasReadyNode(anyMaster))))) {
@@ -94,7 +118,7 @@ async function waitForNewNodes(
     }
     const seconds = leaving.length > 0 ? readyLimits.beforeRemoval : readyLimits.otherwise;
     const problem = await problemOfNewNodes(anyMaster, added, seconds, cluster);
-    if (problem && leaving.some((name) => machines.get(name)?.instance)) {
+    if (problem && leaving.length > 0) {
         throw new pulumi.RunError(`${problem} Then run 'pulumi up' again. No node was drained.`);
     }
     if (problem) {

@@ -1,6 +1,8 @@
 /** A bound PersistentVolume that no other nodes can use. */
 export interface LocalVolume {
     nodes: string[];
+    /** NAMESPACE/NAME */
+    claim?: string;
     /** Names the volume and its claim. */
     description: string;
 }
@@ -38,7 +40,8 @@ export function volumesOn(nodes: string[], list: string): LocalVolume[] {
         // A node needs to match only one term.
         const terms = nodeAffinity?.required?.nodeSelectorTerms.map(nodesOf) ?? [];
         const isTied = status?.phase === "Bound" && terms.length > 0 && terms.every(({ length }) => length > 0);
-        const description = `the local volume ${metadata.name} of the claim ${claimRef?.namespace}/${claimRef?.name}`;
-        return isTied ? [{ nodes: [...new Set(terms.flat())], description }] : [];
+        const claim = `${claimRef?.namespace}/${claimRef?.name}`;
+        const description = `the local volume ${metadata.name} of the claim ${claim}`;
+        return isTied ? [{ nodes: [...new Set(terms.flat())], claim, description }] : [];
     });
 }

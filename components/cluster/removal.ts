@@ -4,6 +4,7 @@ import { drainSettings } from "../hostFiles/drainSettings";
 import { resolved } from "../pulumi/resolved";
 import { runStep } from "../ssh/hostScripts";
 import { type NodeObject, setCordon } from "../workloads/objects";
+import type { Removal } from "../workloads/workloadWatch";
 import { leavingNodes, type PreviousCluster, type PreviousHost } from "./previousCluster";
 import type { RunContext } from "./sharedResources";
 import { batchSize } from "./upgradeOrder";
@@ -16,6 +17,7 @@ import { batchSize } from "./upgradeOrder";
 export async function drainLeaving(
     context: RunContext,
     previous: PreviousCluster,
+    removal: Removal,
     cluster: pulumi.Resource,
 ): Promise<void> {
     const { plan, anyMaster, waits } = context;
@@ -34,13 +36,13 @@ export async function drainLeaving(
             if (inUse.length > 0) {
                 await requireEngine(cluster);
                 await setCordon(anyMaster, open.splice(0), true);
-                await Promise.all(inUse.map(({ name, record }) => waits.watch.beforeDrain(name, record, false)));
+                await Promise.all(inUse.map(({ name, record }) => waits.watch.beforeDrain(name, record, removal)));
                 await drain(
                     inUse.map(({ name }) => name),
                     context,
                     cluster,
                 );
-                await Promise.all(inUse.map(({ name, record }) => waits.watch.untilMoved(name, record)));
+                await Promise.all(inUse.map(({ name, record }) => waits.watch.untilMoved(name, record, removal)));
             }
         }
     } catch (error) {

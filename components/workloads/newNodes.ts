@@ -4,6 +4,9 @@ import type { AnyMaster } from "../ssh/anyMaster";
 import { listNodes, listPodsOn } from "./objects";
 import { causeOf, isReady } from "./readiness";
 
+const noNode =
+    "it has joined, but has no Node. A cloud controller deletes Nodes whose machines it cannot find: check their names and providerId, then restart kubelet on the host";
+
 /** Waits until these nodes are Ready. Otherwise, returns the problem with its causes. @param cluster shows the progress */
 export async function problemOfNewNodes(
     master: AnyMaster,
@@ -13,7 +16,10 @@ export async function problemOfNewNodes(
 ): Promise<string | undefined> {
     let first: { name: string; message: string } | undefined;
     const findMissing = async (): Promise<string[]> => {
-        const unready = (await listNodes(master)).filter(({ name, ready }) => names.includes(name) && ready !== "True");
+        const nodes = new Map((await listNodes(master)).map((node) => [node.name, node]));
+        const unready = names
+            .map((name) => nodes.get(name) ?? { name, ready: "", message: noNode })
+            .filter(({ ready }) => ready !== "True");
         [first] = unready;
         return unready.map(({ name }) => `${name} to become Ready`);
     };

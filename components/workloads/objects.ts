@@ -28,6 +28,7 @@ const objectFields = {
     templateHash: ".metadata.labels.pod-template-hash",
     hostNetwork: ".spec.hostNetwork",
     hostPaths: ".spec.volumes[*].hostPath.path",
+    claims: ".spec.volumes[*].persistentVolumeClaim.claimName",
     phase: ".status.phase",
     ready: condition("Ready", "status"),
     notScheduled: condition("PodScheduled", "reason"),

@@ -61,6 +61,8 @@ export interface Shortfall {
     description: string;
     /** Whether it lacks only pods for which the scheduler finds no node. */
     isUnschedulable: boolean;
+    /** For each pod that is not ready, its PersistentVolumeClaims: NAMESPACE/NAME. */
+    claims: string[][];
 }
 
 /** A workload that was scaled down or deleted meanwhile needs only the pods that it wants now. */
@@ -74,7 +76,8 @@ export function shortfalls({ workloads }: DrainRecord, objects: WorkloadObject[]
         const description = `${titleOf(workload)} (${[`${ready} of ${wanted} ready`, ...new Set(unready.map(causeOf))].join(", ")})`;
         const isUnschedulable =
             unready.length > 0 && unready.every((pod) => pod.notScheduled === "Unschedulable" && !pod.nominatedNode);
-        return ready < wanted ? [{ description, isUnschedulable }] : [];
+        const claims = unready.map((pod) => (pod.claims?.match(/\S+/g) ?? []).map((one) => `${pod.namespace}/${one}`));
+        return ready < wanted ? [{ description, isUnschedulable, claims }] : [];
     });
 }
 

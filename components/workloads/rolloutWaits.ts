@@ -75,7 +75,7 @@ export class RolloutWaits {
         }
         const record = await this.watch.record(node, rollout.name);
         if (record) {
-            await this.watch.beforeDrain(host, record, true);
+            await this.watch.beforeDrain(host, record);
         }
         return record;
     }

@@ -20,11 +20,20 @@ import {
     podsToMoveFirst,
     readyAgents,
     readyPods,
+    type Shortfall,
     shortfalls,
 } from "./readiness";
 
 /** In seconds. The scheduler tries a pod again within ten. */
 const limits = { workloads: 300, leastForAgent: 60, steadyAgent: 3, scheduling: 15 };
+
+/** A run in which nodes leave. */
+export interface Removal {
+    /** Whether other nodes have joined for them. */
+    isReplacement: boolean;
+    /** Claims of the local volumes that the user gives up with the nodes, so no node can run their pods: NAMESPACE/NAME. */
+    lostClaims: string[];
+}
 
 /** Records what runs on a node before its drain, and waits until that runs again. */
 export class WorkloadWatch {
@@ -64,10 +73,10 @@ export class WorkloadWatch {
     /**
      * A drain evicts all pods at once. So if a workload has all its replicas on this node, as after the drain of the only other
      * one, this moves one away first.
-     * @param stays whether the node is uncordoned afterwards
+     * @param removal if the node leaves. Otherwise it is uncordoned afterwards
      * @throws RunError if the run must stop
      */
-    async beforeDrain(name: string, record: DrainRecord, stays: boolean): Promise<void> {
+    async beforeDrain(name: string, record: DrainRecord, removal?: Removal): Promise<void> {
         if (!record.workloads.some(({ ready }) => ready > 1)) {
             return;
         }
@@ -80,7 +89,7 @@ export class WorkloadWatch {
             return first.length > 0 || node.ownCordon; // an interrupted run may have evicted one
         });
         if (hasBegun) {
-            await this.untilMoved(name, record).finally(() => stays && this.uncordon([name]));
+            await this.untilMoved(name, record, removal).finally(() => !removal && this.uncordon([name]));
         }
     }
 
@@ -117,29 +126,54 @@ export class WorkloadWatch {
     }
 
     /** For a node that is cordoned. @throws RunError if the run must stop */
-    untilMoved(node: string, record: DrainRecord): Promise<void> {
-        return this.waitForWorkloads(node, record, Date.now() + Math.min(limits.scheduling, this.seconds - 1) * 1000);
+    untilMoved(node: string, record: DrainRecord, removal?: Removal): Promise<void> {
+        const schedulingEnd = Date.now() + Math.min(limits.scheduling, this.seconds - 1) * 1000;
+        return this.waitForWorkloads(node, record, schedulingEnd, removal);
     }
 
     /** @param schedulingEnd afterwards, it does not wait for pods that find no node */
-    private async waitForWorkloads(node: string, record: DrainRecord, schedulingEnd: number): Promise<void> {
-        let unschedulable: string[] = [];
+    private async waitForWorkloads(
+        node: string,
+        record: DrainRecord,
+        schedulingEnd: number,
+        removal?: Removal,
+    ): Promise<void> {
+        let unschedulable: Shortfall[] = [];
         const findMissing = async (): Promise<string[]> => {
             const all = shortfalls(record, await listNamespacesOf(this.master, record.workloads));
-            unschedulable = all
-                .filter((one) => one.isUnschedulable && Date.now() >= schedulingEnd)
-                .map((one) => one.description);
-            return all.map((one) => one.description).filter((one) => !unschedulable.includes(one));
+            unschedulable = all.filter((one) => one.isUnschedulable && Date.now() >= schedulingEnd);
+            // Otherwise the wait for a slow workload would keep these down, although the run is going to stop.
+            return this.mustFit(unschedulable, removal).length > 0
+                ? []
+                : all.filter((one) => !unschedulable.includes(one)).map((one) => one.description);
         };
         const missing = await waitFor(findMissing, this.seconds, this.cluster);
+        const withoutNode = (workloads: Shortfall[]): string =>
+            `Without ${node}, no node can run ${workloads.map((one) => one.description).join("; ")}`;
+        const stopping = this.mustFit(unschedulable, removal);
+        if (stopping.length > 0) {
+            throw new pulumi.RunError(
+                `${withoutNode(stopping)}. 'kubectl get events --all-namespaces --field-selector reason=FailedScheduling' says why. ` +
+                    "Give the nodes that stay the room, labels or tolerations that it needs, or scale it down. Then run 'pulumi up' again.",
+            );
+        }
         if (unschedulable.length > 0) {
-            pulumi.log.warn(`Without ${node}, no node can run ${unschedulable.join("; ")}`, this.cluster);
+            pulumi.log.warn(withoutNode(unschedulable), this.cluster);
         }
         if (missing.length > 0) {
             this.warnOrFail(
                 `After evicting pods from ${node}, the run has waited ${this.seconds} s in vain for ${missing.join("; ")}`,
             );
         }
+    }
+
+    /** The workloads without a node that stop a removal. */
+    private mustFit(unschedulable: Shortfall[], removal?: Removal): Shortfall[] {
+        if (!removal || !(removal.isReplacement || this.drain.onWorkloadTimeout === "fail")) {
+            return [];
+        }
+        const isGivenUp = (ofPod: string[]): boolean => ofPod.some((claim) => removal.lostClaims.includes(claim));
+        return unschedulable.filter(({ claims }) => !claims.every(isGivenUp));
     }
 
     private async waitForAgents(node: string, record: DrainRecord): Promise<void> {
@@ -150,8 +184,8 @@ export class WorkloadWatch {
             return Date.now() - since >= limits.steadyAgent * 1000;
         };
         const findMissing = async (): Promise<string[]> => {
-            const [nodes, pods] = await Promise.all([listNodes(this.master, node), listPodsOn(this.master, node)]);
-            return nodes.flatMap(({ bootId }) => missingAgents(record, bootId, pods, isSteady));
+            const [[found], pods] = await Promise.all([listNodes(this.master, node), listPodsOn(this.master, node)]);
+            return found ? missingAgents(record, found.bootId, pods, isSteady) : [`the Node ${node}, which is gone`];
         };
         const seconds = Math.max(this.seconds, limits.leastForAgent);
         const missing = record.agents.length > 0 ? await waitFor(findMissing, seconds, this.cluster) : [];

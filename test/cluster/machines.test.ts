@@ -3,7 +3,22 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { projectFolder } from "../../toolchain/projectState";
 import { useMachines } from "../support/engine/machines";
 import { cluster, describePart } from "../support/lab/parts";
+import { testImage } from "../support/lab/testImage";
 import { freePort, portAnswers } from "../support/port";
+
+const needsSsd = `
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: ssd }
+spec:
+  selector: { matchLabels: { app: ssd } }
+  template:
+    metadata: { labels: { app: ssd } }
+    spec:
+      nodeSelector: { disk: ssd }
+      terminationGracePeriodSeconds: 1
+      containers: [{ name: idle, image: "${testImage}", imagePullPolicy: Never, command: [sleep, infinity] }]
+`;
 
 describePart("machines that come and go", { hosts: ["m1", "m2", "w1", "w2"], creates: true }, () => {
     let changeMachines: ReturnType<typeof useMachines>;
@@ -47,13 +62,20 @@ describePart("machines that come and go", { hosts: ["m1", "m2", "w1", "w2"], cre
         );
     });
 
-    it("replace all nodes without a failed request, once the loss of a local volume is allowed", async () => {
+    it("replace all nodes without a failed request, once a volume's loss is allowed and all pods fit", async () => {
         await cluster.application.deploy();
         cluster.change(cluster.hostsWith({ m1: null, m2: null, w1: null, w2: null, m3: {}, m4: {}, w3: {}, w4: {} }));
         await cluster.underClients(() =>
             cluster.upFails({}, /With w1, the cluster loses the local volume store of the claim default\/data-store-0/),
         );
         cluster.application.isIntact();
+        cluster.apply(needsSsd);
+        cluster.kubectl("rollout", "status", "deployment/ssd", "--timeout=120s");
+        const stops = () => cluster.upFails({ allowLossOf: ["w1"] }, /No node has left. Without w2, .* default\/ssd/);
+        await cluster.application.serves(stops, "w3");
+        cluster.application.isIntact();
+        cluster.kubectl("rollout", "status", "deployment/ssd", "--timeout=120s");
+        cluster.kubectl("label", "node/w4", "disk=ssd");
         await cluster.underWrites(() => cluster.application.serves(() => cluster.up({ allowLossOf: ["w1"] }), "w3"));
         await cluster.isSettled();
         assert.deepEqual(cluster.hostsOn().sort(), ["lb", "m3", "m4", "w3", "w4"]);

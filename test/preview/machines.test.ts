@@ -25,6 +25,7 @@ describe("machines in the same program", function () {
         });
         cluster.hosts.runWith(`bash ${join(__dirname, "../support/engine/hostWithDisk.sh")} ${cluster.stack.folder}`);
         write("failing", "");
+        write("ready", "");
         write("volumes", volumeList(["w1"], ["w2"]));
         changeMachines({});
         change({ ...cluster.config({}, ["m1"]), runner });
@@ -121,15 +122,68 @@ describe("machines in the same program", function () {
         assert.deepEqual(cluster.stack.plan(), []);
     });
 
+    it("refuses hosts that are renamed on machines that get new disks, whether the addresses change or not", () => {
+        const resources = { "m1-g2": "m1", "m2-g2": "m2", "m3-g2": "m3" };
+        changeMachines({ m1: "z", m2: "z", m3: "z" }, { resources });
+        for (const suffix of ["", "0"]) {
+            const masters = cluster.config().masters.map((master) => ({
+                ...master,
+                name: `${master.name}-g2`,
+                host: master.host + suffix,
+            }));
+            const { status, output } = previewOf({ masters });
+            assert.match(
+                output,
+                /machine or address of a host that leaves: .*m2-g2 \(of m2\).*Pulumi resource a new name/s,
+            );
+            assert.notEqual(status, 0);
+        }
+        changeMachines({ m1: "a", m2: "a", m3: "a" }, { resources: undefined });
+    });
+
+    for (const [what, step, failing] of [
+        ["a join", "22 join", []],
+        ["a new machine", "", ["w2"]],
+        ["a resource after the cluster", "", ["application"]],
+    ] as const) {
+        it(`keeps the old worker and its machine with --continue-on-error, if ${what} fails`, () => {
+            change({ workers: cluster.config({}, [], ["w2"]).workers });
+            write("failing", step);
+            changeMachines({}, { failing: [...failing] });
+            const { ran, output } = up(/has failed, so no host leaves/, "--continue-on-error");
+            assert.doesNotMatch(ran, /leave|release|reset|deleted/);
+            assert.doesNotMatch(output, /integrity/);
+
+            write("failing", "");
+            changeMachines({}, { failing: [] });
+            change({ workers: cluster.config().workers });
+            assert.doesNotMatch(up().ran, /^21 /m);
+        });
+    }
+
+    it("keeps the old worker while the new one has no Node, also without 'instance'", () => {
+        change({ workers: cluster.config({}, [], ["w2"]).workers });
+        changeMachines({}, { withInstance: false, isHurried: true });
+        write("ready", "m1\nw1\n");
+        assert.doesNotMatch(up(/w2: it has joined, but has no Node/).ran, /leave|release|reset|deleted/);
+        write("ready", "m1\nw1\nw2\n");
+        assert.match(up().ran, /21 leave.*21 deleted/s);
+    });
+
+    function previewOf(changes) {
+        cluster.configure(cluster.config({ ...settings, ...changes }));
+        return cluster.stack.pulumi(["preview"]);
+    }
+
     function change(changes) {
         settings = { ...settings, ...changes };
         cluster.configure(cluster.config(settings));
     }
 
     /** Returns what ran, as lines with the last number of the address: "11 join". */
-    function up(error?: RegExp) {
+    function up(error?: RegExp, ...options: string[]) {
         write("ran", "");
-        const { status, output } = cluster.stack.up();
+        const { status, output } = cluster.stack.up(...options);
         assert.ok(error ? status !== 0 && error.test(output) : status === 0, output);
         assert.doesNotMatch(output, /^ +at \w+ \(/m);
         return { output, ran: read("ran") };
@@ -138,6 +192,7 @@ describe("machines in the same program", function () {
     function upFailingAt(step) {
         write("failing", step);
         const run = up(/status 1/);
+        assert.doesNotMatch(run.output, /o host leaves/);
         write("failing", "");
         return run;
     }

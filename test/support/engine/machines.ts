@@ -2,11 +2,22 @@ import { copyFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { TestStack } from "./stack";
 
+interface MachineOptions {
+    withInstance?: boolean;
+    replacement?: string;
+    /** Names of the machines' resources, by the name of the host. Default: that name. */
+    resources?: Record<string, string>;
+    /** Names of the machines whose commands fail. "application" is a resource that comes after the cluster. */
+    failing?: string[];
+    /** Whether the program's waits run out a hundred times as fast. */
+    isHurried?: boolean;
+}
+
 /** Gives a stack with the installed package machinesProgram.js. Returns a function that changes its machines. */
 export function useMachines({ folder }: TestStack, commands: Record<"create" | "update" | "delete", string>) {
     copyFileSync(join(__dirname, "machinesProgram.js"), join(folder, "index.js"));
     const machines = { commands, images: {} };
-    return (images: Record<string, string>, more: { withInstance?: boolean; replacement?: string } = {}) => {
+    return (images: Record<string, string>, more: MachineOptions = {}) => {
         Object.assign(machines.images, images);
         writeFileSync(join(folder, "machines.json"), JSON.stringify(Object.assign(machines, more)));
     };

@@ -1,4 +1,5 @@
 import { strict as assert } from "node:assert";
+import { mock } from "node:test";
 import { dueRollouts } from "../../../components/cluster/dueRollouts";
 import { AnyMaster } from "../../../components/ssh/anyMaster";
 import { problemOfNewNodes } from "../../../components/workloads/newNodes";
@@ -38,8 +39,8 @@ const record = {
 
 /** @param lists by the first kind in a query; "pods," for a namespace */
 const masterWith = (lists) => ({ list: async (what) => lists[/^\w+,?/.exec(what)[0]], patchNodes: async () => {} });
-const watchOf = (lists) =>
-    new WorkloadWatch(masterWith(lists), { workloadTimeoutSeconds: 0, onWorkloadTimeout: "fail" });
+const watchOf = (lists, onWorkloadTimeout = "fail") =>
+    new WorkloadWatch(masterWith(lists), { workloadTimeoutSeconds: 0, onWorkloadTimeout });
 
 describe("the wait for workloads", () => {
     it("records what has a ready pod on the node, and keeps the record of an interrupted run", async () => {
@@ -83,13 +84,45 @@ describe("the wait for workloads", () => {
         );
     });
 
-    it("can stop for a pod that finds no node, but not in a removal", async () => {
+    it("can stop for a pod that finds no node, but not while its node is cordoned for a rollout", async () => {
         const watch = watchOf({ nodes: [{ bootId: "first" }], pods: [agent()], "pods,": [pod(), pending] });
         await assert.rejects(
             watch.afterReturn("w1", record),
             /a\/web \(1 of 2 ready, Unschedulable\). No further node/,
         );
         await watch.untilMoved("w1", record);
+    });
+
+    it("stops a removal for a pod that finds no node, if it is a replacement or the user has asked for it", async () => {
+        const remove = (onTimeout, isReplacement) =>
+            watchOf({ "pods,": [pod(), pending] }, onTimeout).untilMoved("w1", record, {
+                isReplacement,
+                lostClaims: [],
+            });
+        const refusal = /Without w1, no node can run Deployment a\/web \(1 of 2 ready, Unschedulable\)/;
+        await assert.rejects(remove("warn", true), refusal);
+        await assert.rejects(remove("fail", false), refusal);
+        await remove("warn", false);
+    });
+
+    it("lets a replacement go on only for the pods whose local volumes the user gives up", async () => {
+        const replace = (...claims) =>
+            watchOf({ "pods,": claims.map((one) => ({ ...pending, claims: one })) }).untilMoved("w1", record, {
+                isReplacement: true,
+                lostClaims: ["a/data-0", "b/data-1"],
+            });
+        await replace("logs data-0");
+        await assert.rejects(replace("data-0", "data-1"), /no node can run/);
+    });
+
+    it("does not take a Node that is gone for one whose network has returned", async () => {
+        const clock = mock.method(Date, "now", () => clock.mock.callCount() * 3_600_000);
+        await assert.rejects(
+            watchOf({ nodes: [], pods: [], "pods,": [pod(), pod()] })
+                .afterReturn("w1", record)
+                .finally(() => clock.mock.restore()),
+            /the Node w1, which is gone/,
+        );
     });
 
     it("trusts neither an agent's status from before a reboot, nor a container that has just started", () => {
@@ -120,7 +153,12 @@ describe("a new node that is not Ready", () => {
             await problemOfNewNodes(master, ["w1"], 0),
             /w1: no network\nPod a\/p: ImagePullBackOff\nDaemonSet net: refused/,
         );
-        assert.equal(await problemOfNewNodes(master, ["w2"], 0), undefined);
+    });
+
+    it("can be one that has no Node", async () => {
+        const master = masterWith({ nodes: [{ name: "w1", ready: "True" }], pods: [], events: [] });
+        assert.match(await problemOfNewNodes(master, ["w1", "w2"], 0), /for w2 to become Ready.\nw2: .* has no Node/);
+        assert.equal(await problemOfNewNodes(master, ["w1"], 0), undefined);
     });
 });
 
