@@ -16,9 +16,9 @@ const releases = readdirSync(join(projectFolder, "test", "fixtures")).map((file)
 const stepsOnWorker: Record<string, string[]> = {
     "0.1.0": ["hold", "hold", "maintain", "prepare"],
     "0.2.0": ["hold", "hold", "maintain", "prepare"],
-    "05c9130": ["hold", "hold", "prepare"],
-    "0.3.0": ["prepare"],
-    "0.4.0": [],
+    "05c9130": ["hold", "hold", "maintain", "prepare"],
+    "0.3.0": ["maintain", "prepare"],
+    "0.4.0": ["maintain", "prepare"],
 };
 
 for (const version of releases) {
