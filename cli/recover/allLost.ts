@@ -1,4 +1,4 @@
-import { type Failure, failedAtInWords, mayBeLost } from "../../components/ssh/failure";
+import { type Failure, failedAtInWords, seemsToRun } from "../../components/ssh/failure";
 import { commandLine } from "../commandLine";
 import { type Outcome, runStep } from "../hostSteps";
 import type { ClusterInState, HostInState } from "../stack/clusterInState";
@@ -102,7 +102,7 @@ function refuseLiving(cluster: ClusterInState, answers: Map<string, Outcome>): b
 function refuseTroubled(lost: HostInState[], answers: Map<string, Outcome>): void {
     const troubled = lost.flatMap(({ name }): [string, Failure][] => {
         const outcome = answers.get(name) as Outcome;
-        return "failed" in outcome && !mayBeLost(outcome.failedAt) ? [[name, outcome]] : [];
+        return "failed" in outcome && seemsToRun(outcome.failedAt) ? [[name, outcome]] : [];
     });
     if (troubled.length > 0) {
         throw new Error([...notLostInWords(troubled), "Nothing was changed."].join("\n"));

@@ -1,4 +1,4 @@
-import { type Failure, mayBeLost } from "../../components/ssh/failure";
+import { type Failure, seemsToRun } from "../../components/ssh/failure";
 import { commandLine } from "../commandLine";
 import { type ListedSnapshots, type Snapshot, snapshotsInWords } from "../snapshots";
 import type { ClusterInState, HostInState } from "../stack/clusterInState";
@@ -65,7 +65,7 @@ export function planRestore(
 
 function refuseTroubled({ silent, failedAt }: ListedSnapshots): void {
     const troubled = [...failedAt]
-        .filter(([, at]) => !mayBeLost(at))
+        .filter(([, at]) => seemsToRun(at))
         .map(([name, at]): [string, Failure] => [name, { failed: silent.get(name) as string, failedAt: at }]);
     if (troubled.length > 0) {
         throw new Error([...notLostInWords(troubled), "Nothing was changed."].join("\n"));

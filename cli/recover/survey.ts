@@ -1,4 +1,4 @@
-import { type Failure, mayBeLost } from "../../components/ssh/failure";
+import { type Failure, seemsToRun } from "../../components/ssh/failure";
 import type { Outcome } from "../hostSteps";
 import type { ClusterInState } from "../stack/clusterInState";
 
@@ -44,7 +44,7 @@ export function surveyOf(cluster: ClusterInState, outcomes: Map<string, Outcome>
 
 function toldBy(outcome: Outcome): Told {
     if ("failed" in outcome) {
-        return mayBeLost(outcome.failedAt) ? { unreachable: outcome.failed } : outcome;
+        return seemsToRun(outcome.failedAt) ? outcome : { unreachable: outcome.failed };
     }
     const values = new Map(pairsOf(outcome.stdout));
     return {

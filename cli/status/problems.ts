@@ -251,7 +251,7 @@ function adviceFor(reason: string, { node, failedAt }: HostStatus, status: Clust
         return "the SSH login works: correct this error on the host, then run this again";
     }
     if (failedAt !== "connection") {
-        return "check login, host key and sudo, and /var/log/auth.log on this host";
+        return `check login, host key and sudo, and /var/log/auth.log on ${failedAt === "bastion" ? "the bastion" : "this host"}`;
     }
     if (/ECONNREFUSED|Connection refused/.test(silence)) {
         return "it refuses connections: check its SSH server, the port and the firewall";

@@ -24,6 +24,7 @@ export interface HostReport {
 
 const advice: Record<FailedAt, string> = {
     connection: "check its address and port, and that it runs",
+    bastion: "check the login and the host key of its bastion",
     "host-key": "check its address and its host key",
     login: "check its user, key and sudo; if the login is only slow, look at its load",
     command: "the SSH login works: correct this error on the host, then run this again",

@@ -1,11 +1,12 @@
 /**
  * How far a command has come.
  * - connection: no SSH server answers at the address
+ * - bastion: its bastion refuses the login or has another key, so nothing is known of the host
  * - host-key: one answers, but with another key, so it may be another machine
- * - login: the host, its bastion or sudo refuses the login or is too slow for it, or this machine cannot use its key
+ * - login: the host or sudo refuses the login or is too slow for it, or this machine cannot use its key
  * - command: the login has worked, but the command has failed or has not finished
  */
-export type FailedAt = "connection" | "host-key" | "login" | "command";
+export type FailedAt = "connection" | "bastion" | "host-key" | "login" | "command";
 
 export interface Failure {
     /** The reason, with what the host has said. */
@@ -15,15 +16,21 @@ export interface Failure {
     partial?: string;
 }
 
-/** Whether there is no sign that the machine of the last run is still there. Only such a host may be taken for lost. */
+/** Whether the machine of the last run seems to be gone. Only for such a host is `lost: true` good advice. */
 export function mayBeLost(failedAt: FailedAt): boolean {
     return failedAt === "connection" || failedAt === "host-key";
+}
+
+/** Whether the host seems to run. A recovery must not take it for lost. */
+export function seemsToRun(failedAt: FailedAt): boolean {
+    return failedAt === "login" || failedAt === "command";
 }
 
 /** Completes the sentence "HOST …". */
 export function failedAtInWords(failedAt: FailedAt): string {
     const words = {
         connection: "does not answer",
+        bastion: "is behind a bastion that allows no login",
         "host-key": "has another host key",
         login: "allows no login",
         command: "answers with an error",

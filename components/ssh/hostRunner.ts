@@ -136,8 +136,9 @@ export class HostRunner {
                     const attempts = failures > 1 ? ` in ${failures} attempts` : "";
                     // A host that has answered is not dead: it may block this machine now.
                     const cause = answer ?? (error as Error);
-                    const what =
-                        failedAtOf(cause) === "login" ? `the login to ${host} has failed` : `${host} was not reached`;
+                    const what = ["login", "bastion"].includes(failedAtOf(cause))
+                        ? `the login to ${host} has failed`
+                        : `${host} was not reached`;
                     const reasons = cause === error ? reason : `${cause.message}; then: ${reason}`;
                     throw new NotReached(`${what}${attempts}: ${reasons}${adviceOn(reasons)}`, { cause });
                 }
@@ -160,15 +161,16 @@ export class HostRunner {
     }
 }
 
-/** The words are those of sshClient.ts, of ssh2 and of OpenSSH's client. A bastion's key says nothing about the host. */
+/** The words are those of sshClient.ts, of ssh2 and of OpenSSH's client. */
 function failedAtOf(error: Error): FailedAt {
-    if (error instanceof NoLogin || error instanceof UnusableKey) {
-        return "login";
-    }
-    if (!/host key mismatch|no matching host key|Host key verification failed/.test(error.message)) {
+    const isOfLogin = error instanceof NoLogin || error instanceof UnusableKey;
+    if (!isOfLogin && !/host key mismatch|no matching host key|Host key verification failed/.test(error.message)) {
         return "connection";
     }
-    return error.message.startsWith("the bastion ") ? "login" : "host-key";
+    if (error.message.startsWith("the bastion ")) {
+        return "bastion";
+    }
+    return isOfLogin ? "login" : "host-key";
 }
 
 /** The pauses are `limit` seconds on average. The first one is short, because a boot usually refuses logins only briefly. */

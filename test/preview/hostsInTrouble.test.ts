@@ -223,7 +223,7 @@ describe("a host in trouble, at a real sshd", () => {
                 slow: [{ port: await portOf(() => {}) }, "login"],
                 busy: [{ port: await portOf((socket) => socket.end("Exceeded MaxStartups\r\n")) }, "login"],
                 "wrong key": [{ privateKey: keys.text("other") }, "login"],
-                "a bastion that refuses": [{ proxy: loginWith({ user: "nobody-here" }).connection }, "login"],
+                "a bastion that refuses": [{ proxy: loginWith({ user: "nobody-here" }).connection }, "bastion"],
                 "logged in": [{}, "command"],
             };
             for (const [title, [changes, expected]] of Object.entries(cases)) {
