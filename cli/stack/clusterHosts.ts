@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { addressDigest } from "../../components/machines/machineRecord";
+import { addressDigest, hasMoved } from "../../components/machines/machineRecord";
 import type { Connection } from "../../components/ssh/connection";
 import { shownHostKey } from "../../components/ssh/firstContact";
 import type { Login } from "../../components/ssh/runOnHosts";
@@ -48,9 +48,9 @@ export function hostsOfStack(settings: Record<string, string>, clusters = (): Cl
 
 /** As in `pulumi up`, the key of a mistyped address does not count for a host that is not set up yet. */
 function trustedKey(cluster: ClusterInState | undefined, owner: string, to: Connection): string | undefined {
-    const address = cluster?.addresses?.[owner];
-    const isSetUp = cluster && hostsOf(cluster).some(({ name }) => name === owner);
-    return !isSetUp && address && address !== addressDigest(to) ? undefined : cluster?.hostKeys?.[owner];
+    const isPrepared = cluster !== undefined && hostsOf(cluster).some(({ name }) => name === owner);
+    const host = { isPrepared, address: addressDigest(to), former: cluster?.machines?.[owner] };
+    return hasMoved(host) ? undefined : cluster?.hostKeys?.[owner];
 }
 
 /** @throws Error if the state does not have the cluster's configuration */

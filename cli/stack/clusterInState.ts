@@ -45,8 +45,8 @@ export interface ClusterInState {
     applied?: AppliedConfig;
     /** Those that were trusted on first use. */
     hostKeys?: MachineRecord["hostKeys"];
-    /** Digests of the addresses at which they were read, by the name of the host. */
-    addresses?: Record<string, string | undefined>;
+    /** The records that have those keys, by the name of the host. */
+    machines?: Record<string, MachineRecord | undefined>;
     adopted?: true;
     /** Set if etcd does not run on the masters, also if the user has set it up. */
     hasExternalEtcd?: true;
@@ -106,9 +106,11 @@ export function clustersInState(exported: string): ClusterInState[] {
             const key = parts.find(({ urn }) => nameInUrn(urn) === snapshotKeyName(cluster))?.outputs?.base64;
             const machines = machinesOf(cluster, [...parts, ...(members ?? [])], resources);
             const hostKeys = machines.flatMap(([, record]) => Object.entries(record?.hostKeys ?? {}));
-            const addresses = Object.fromEntries(machines.map(([name, record]) => [name, record?.address]));
             return {
-                ...(hostKeys.length > 0 && { hostKeys: Object.fromEntries(hostKeys), addresses }),
+                ...(hostKeys.length > 0 && {
+                    hostKeys: Object.fromEntries(hostKeys),
+                    machines: Object.fromEntries(machines),
+                }),
                 ...(key !== undefined && {
                     snapshotKey: ageKey(Buffer.from(revealed(key) as string, "base64")).identity,
                 }),

@@ -51,7 +51,8 @@ export async function beforeLeaving(
     await waitForNewNodes(added, leaving, context, previous, cluster);
     const volumes = leaving.length > 0 ? await checkVolumes(leaving, context, previous, cluster) : [];
     if (leaving.length > 0 && drains.rollouts) {
-        const removal = { isReplacement: added.length > 0, lostClaims: volumes.flatMap(({ claim }) => claim ?? []) };
+        const givenUp = volumes.filter(({ nodes }) => nodes.every((name) => plan.allowLossOf?.includes(name)));
+        const removal = { isReplacement: added.length > 0, lostClaims: givenUp.flatMap(({ claim }) => claim ?? []) };
         await drainLeaving(context, previous, removal, cluster);
     }
     if (replacesAllMasters(plan, previous) && takesSnapshots(plan)) {
@@ -68,7 +69,7 @@ function refuseLeaving(hosts: string[]): void {
     }
 }
 
-/** Returns the volumes whose loss is accepted. */
+/** Returns the local volumes that go with these nodes. */
 async function checkVolumes(
     leaving: string[],
     { plan, anyMaster }: RunContext,
@@ -113,7 +114,10 @@ async function waitForNewNodes(
 ): Promise<void> {
     const isLeftToUser = plan.network.cni === "none" || (plan.cloudProvider === "external" && plan.addons.length === 0);
     // A cluster that has had nodes may have got its network from the user since.
-    if (added.length === 0 || (isLeftToUser && !(joined.size > 0 && (await hasReadyNode(anyMaster))))) {
+    // If no master tells, nodes must not leave for that reason.
+    const hasNetwork = async (): Promise<boolean> =>
+        joined.size > 0 && hasReadyNode(anyMaster).catch(() => leaving.length > 0);
+    if (added.length === 0 || (isLeftToUser && !(await hasNetwork()))) {
         return;
     }
     const seconds = leaving.length > 0 ? readyLimits.beforeRemoval : readyLimits.otherwise;

@@ -1,7 +1,6 @@
 import type { ClusterPlan } from "../../config/clusterPlan";
 import type { Role } from "../hostFiles/hostSettings";
 import { hasChangedResources, hasNewInstance, type MachineFacts } from "../machines/machineRecord";
-import type { Reuse } from "./reusedMachines";
 import { someNames } from "./summary";
 import { batchSize } from "./upgradeOrder";
 
@@ -12,14 +11,14 @@ const newMachines =
     "give both the host and its machine's Pulumi resource a new name, and a new address if you set one, so that the new machine is created beside the old one";
 
 /** Why a preview must fail if hosts are renamed on their machines. */
-export function reuseRefusals(reuses: Reuse[]): string[] {
+export function reuseRefusals(reuses: string[]): string[] {
     if (reuses.length === 0) {
         return [];
     }
-    const pairs = someNames(reuses.map(({ leaving, successor }) => `${successor} (of ${leaving})`));
     return [
-        `These hosts get the machine or address of a host that leaves: ${pairs}. A host leaves at the end of the run, and needs its disk until then.`,
-        `To replace a host, ${newMachines}. To use a machine again, remove its host in one run, and add it in the next. If a disk is gone already, restore the former entry with 'lost: true', or follow docs/recovery.md. ${seeMachines}`,
+        `A host leaves at the end of the run, and needs its machine and its address until then. But ${reuses.slice(0, 5).join("; ")}${reuses.length > 5 ? "; and so on" : ""}.`,
+        `To replace a host, ${newMachines}. Any other resource that is named here needs a new name, too. To use a machine again, remove its host in one run, and add it in the next.`,
+        `If a disk is gone already, first run 'pulumi up' with the former entry and 'lost: true', in place of the new entry. If the cluster no longer answers, follow docs/recovery.md. ${seeMachines}`,
     ];
 }
 
@@ -35,7 +34,7 @@ export function machineRefusals(
     const limit = batchSize(upgrade, workers.length);
     const refusals = [
         withData.length > 0 &&
-            `The instance of ${someNames(withData)} changes, or is not known. A master or etcd host loses its data with its disk, and allowLossOf does not cover that. To replace it, ${newMachines}, and joins before that leaves. If a disk is gone already, set 'lost: true' on its host, or follow docs/recovery.md.`,
+            `The instance of ${someNames(withData)} changes, or is not known. A master or etcd host loses its data with its disk, and allowLossOf does not cover that. To replace it, ${newMachines}. If a disk is gone already, set 'lost: true' on its host, or follow docs/recovery.md.`,
         ofWorkers.length > limit &&
             `${someNames(ofWorkers)} would get new disks at the same time, without a drain, but upgrade.maxUnavailable is ${limit}. Change fewer in one run, or list them in allowLossOf. To replace a worker with a drain, ${newMachines}.`,
         ofBalancers.length === loadBalancers.length &&

@@ -22,14 +22,14 @@ export async function drainLeaving(
 ): Promise<void> {
     const { plan, anyMaster, waits } = context;
     const hosts = leavingNodes(plan, previous);
-    const nodes = (await waits.watch.nodes()).filter(
-        (node) => node.ready === "True" && hosts.some(({ name }) => name === node.name),
-    );
-    // All are cordoned before the first drain, so that no pod moves twice.
-    const open = nodes.filter(({ unschedulable }) => !unschedulable).map(({ name }) => name);
     try {
+        const nodes = (await waits.watch.nodes(removal)).filter(
+            (node) => node.ready === "True" && hosts.some(({ name }) => name === node.name),
+        );
+        // All are cordoned before the first drain, so that no pod moves twice.
+        const open = nodes.filter(({ unschedulable }) => !unschedulable).map(({ name }) => name);
         for (const batch of batchesOf(nodes, hosts, context)) {
-            const records = await Promise.all(batch.map((node) => waits.watch.record(node, "removal")));
+            const records = await Promise.all(batch.map((node) => waits.watch.record(node, "removal", removal)));
             const inUse = records.flatMap((record, index) =>
                 record?.workloads.length ? [{ name: batch[index].name, record }] : [],
             );

@@ -10,7 +10,7 @@ export interface MachineRecord {
     instance?: string;
     /** Digest of the outputs of the resources that the host comes from. */
     resources?: string;
-    /** Digests of the types and names of those resources. */
+    /** Those resources: TYPE::NAME. */
     sources?: string[];
     /** Digest of host:port. */
     address?: string;
@@ -42,7 +42,16 @@ export function hasNewInstance({ instance, former }: MachineFacts): boolean {
 
 /** Whether the host key that was trusted on first use belongs to another machine: a former one, or one at a mistyped address. */
 export function needsNewHostKey(machine: MachineFacts): boolean {
-    return hasNewInstance(machine) || (!machine.isPrepared && machine.address !== machine.former?.address);
+    return hasNewInstance(machine) || hasMoved(machine);
+}
+
+/** Whether a host that is not set up has got another address. */
+export function hasMoved({
+    isPrepared,
+    address,
+    former,
+}: Pick<MachineFacts, "isPrepared" | "address" | "former">): boolean {
+    return !isPrepared && former !== undefined && address !== former.address;
 }
 
 export function addressDigest({ host, port }: { host: string; port?: number }): string {

@@ -1,6 +1,5 @@
 import { createHash } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
-import { shortDigest } from "../hostFiles/shortDigest";
 import type { ResourceOutputs } from "../pulumi/lastOutputs";
 import { resolved } from "../pulumi/resolved";
 import { parseUrn } from "../pulumi/urn";
@@ -31,7 +30,7 @@ export async function resourceDigests(
 /** Without the names of the stack and the project, which can change. */
 function sourceOf(urn: string): string {
     const { types, name } = parseUrn(urn);
-    return shortDigest(JSON.stringify([types, name]));
+    return `${types.join("$")}::${name}`;
 }
 
 /** Asks the engine, because a program in another language passes only URNs. Source: Pulumi's pkg/resource/deploy/builtins.go */

@@ -1,22 +1,23 @@
 import { RunError } from "@pulumi/pulumi";
-import { type RegisterResourceRequest, type RegisterResourceResponse, Result } from "@pulumi/pulumi/proto/resource_pb";
+import { type RegisterResourceResponse, Result } from "@pulumi/pulumi/proto/resource_pb";
 import { getMonitor } from "@pulumi/pulumi/runtime/settings";
 import { throwWithFixedMessage } from "./fixedMessage";
 import { sdkCopies } from "./sdkCopies";
 
+const calls = ["registerResource", "readResource"] as const;
+
 type Answer = (error: unknown, response?: Partial<RegisterResourceResponse>) => void;
 
 /** The program's connection to the engine. */
-interface Monitor {
-    registerResource(request: RegisterResourceRequest, answer: Answer): unknown;
-}
+type Monitor = Record<(typeof calls)[number], (request: { getName(): string }, answer: Answer) => unknown>;
 
 /** By the connection: a process can run several programs. */
 const runs = new WeakMap<object, { failure?: RunError }>();
 
 /**
  * Makes the program fail if any of its resources does. With `--continue-on-error`, the engine would otherwise go on to the deletes,
- * and wipe hosts whose successors do not work. The SDK hides the failure: it only makes the resource's outputs unknown.
+ * and wipe hosts whose successors do not work. Resources that it has skipped would also still depend on deleted ones, which is its
+ * "snapshot integrity error". The SDK hides the failure: it only makes the resource's outputs unknown.
  * Source: Pulumi 3.279, pkg/resource/deploy/deployment_executor.go
  */
 export function failWithAnyResource(): void {
@@ -27,19 +28,26 @@ export function failWithAnyResource(): void {
             continue;
         }
         runs.set(monitor, run);
-        const register = monitor.registerResource.bind(monitor);
-        monitor.registerResource = (request, answer) =>
-            register(request, (error, response) => {
-                if (response?.getResult?.() === Result.FAIL && !run.failure) {
-                    run.failure = new RunError(
-                        `${request.getName()} has failed, so no host leaves and no machine or other resource is deleted, also with --continue-on-error. Fix that, then run 'pulumi up' again.`,
-                    );
-                    // Nothing of ours may wait any more. The SDK reports an unhandled rejection, and goes on with the other resources.
-                    void Promise.resolve(run.failure).then(throwWithFixedMessage);
-                }
-                answer(error, response);
-            });
+        for (const call of calls) {
+            const send = monitor[call].bind(monitor);
+            monitor[call] = (request, answer) =>
+                send(request, (error, response) => {
+                    if (response?.getResult?.() === Result.FAIL) {
+                        run.failure ??= failProgram(request.getName());
+                    }
+                    answer(error, response);
+                });
+        }
     }
+}
+
+function failProgram(resource: string): RunError {
+    const error = new RunError(
+        `${resource} has failed, so no host leaves and no machine or other resource is deleted, also with --continue-on-error. Fix that, then run 'pulumi up' again.`,
+    );
+    // Nothing of ours may wait any more. The SDK reports an unhandled rejection, and goes on with the other resources.
+    void Promise.resolve(error).then(throwWithFixedMessage);
+    return error;
 }
 
 /** @throws RunError if a resource of this program has failed so far */

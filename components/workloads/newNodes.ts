@@ -35,7 +35,7 @@ export async function problemOfNewNodes(
 }
 
 export async function hasReadyNode(master: AnyMaster): Promise<boolean> {
-    return (await listNodes(master).catch(() => [])).some(({ ready }) => ready === "True");
+    return (await listNodes(master)).some(({ ready }) => ready === "True");
 }
 
 /** kubelet says only that it has no network. The cause is a pod of a DaemonSet that does not start, or was refused. */

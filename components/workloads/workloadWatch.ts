@@ -49,13 +49,17 @@ export class WorkloadWatch {
     }
 
     /** Returns none if no master answers, and the run may go on. */
-    async nodes(): Promise<NodeObject[]> {
-        return (await this.ask("The Nodes cannot be listed", () => listNodes(this.master))) ?? [];
+    async nodes(removal?: Removal): Promise<NodeObject[]> {
+        return (await this.ask("The Nodes cannot be listed", removal, () => listNodes(this.master))) ?? [];
     }
 
     /** Adds to the record of an interrupted run, whose pods may be gone by now. */
-    record({ name, bootId, record: text }: NodeObject, rollout: string): Promise<DrainRecord | undefined> {
-        return this.ask(`The workloads of ${name} cannot be recorded`, async () => {
+    record(
+        { name, bootId, record: text }: NodeObject,
+        rollout: string,
+        removal?: Removal,
+    ): Promise<DrainRecord | undefined> {
+        return this.ask(`The workloads of ${name} cannot be recorded`, removal, async () => {
             const saved = parseRecord(text, rollout);
             const pods = await listPodsOn(this.master, name);
             const affected = affectedWorkloads(pods, saved);
@@ -80,7 +84,7 @@ export class WorkloadWatch {
         if (!record.workloads.some(({ ready }) => ready > 1)) {
             return;
         }
-        const hasBegun = await this.ask(`No replica can be moved off ${name}`, async () => {
+        const hasBegun = await this.ask(`No replica can be moved off ${name}`, removal, async () => {
             const [[node], pods] = await Promise.all([listNodes(this.master, name), listPodsOn(this.master, name)]);
             const first = podsToMoveFirst(record, pods);
             await setCordon(this.master, first.length > 0 && !node.unschedulable ? [name] : [], true);
@@ -154,7 +158,11 @@ export class WorkloadWatch {
         if (stopping.length > 0) {
             throw new pulumi.RunError(
                 `${withoutNode(stopping)}. 'kubectl get events --all-namespaces --field-selector reason=FailedScheduling' says why. ` +
-                    "Give the nodes that stay the room, labels or tolerations that it needs, or scale it down. Then run 'pulumi up' again.",
+                    "Give the nodes that stay the room, labels or tolerations that it needs, or scale it down. " +
+                    (stopping.some(({ claims }) => claims.flat().length > 0)
+                        ? `If it has a local volume, move the data and delete the claim, or give it up with allowLossOf: [${node}]. `
+                        : "") +
+                    "Then run 'pulumi up' again.",
             );
         }
         if (unschedulable.length > 0) {
@@ -198,10 +206,22 @@ export class WorkloadWatch {
     }
 
     /** Tries twice, because an API server may have just restarted. */
-    private ask<Answer>(failure: string, query: () => Promise<Answer>): Promise<Answer | undefined> {
+    private ask<Answer>(
+        failure: string,
+        removal: Removal | undefined,
+        query: () => Promise<Answer>,
+    ): Promise<Answer | undefined> {
         return query()
             .catch(query)
-            .catch(({ message }: Error) => this.warnOrFail(`${failure} before the drain (${message})`));
+            .catch(({ message }: Error) => {
+                const problem = `${failure} before the drain (${message})`;
+                if (removal?.isReplacement) {
+                    throw new pulumi.RunError(
+                        `${problem}, so it is not known whether all pods fit on the new nodes. Fix that, then run 'pulumi up' again.`,
+                    );
+                }
+                return this.warnOrFail(problem);
+            });
     }
 
     private warnOrFail(problem: string): undefined {

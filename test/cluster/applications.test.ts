@@ -86,9 +86,12 @@ describePart("applications", { version: from, application: true }, () => {
         cluster.application.isIntact();
     });
 
-    it("stay up while both workers are replaced, which those that fit nowhere else do not hold up", async () => {
+    it("stay up while both workers are replaced, once the loss of a local volume is allowed", async () => {
         await cluster.keepOnly(["m1", "w3", "w4"]);
-        assert.match(await staysUp({}), /Without w1, no node can run .*StatefulSet default\/store/);
+        assert.match(
+            await staysUp({ allowLossOf: ["w1"] }),
+            /Without w1, no node can run .*StatefulSet default\/store/,
+        );
         await cluster.isSettled();
     });
 

@@ -1,5 +1,5 @@
 import { strict as assert } from "node:assert";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { judgePlan } from "../../cli/checkPlan/judgement";
 import { useMachines } from "../support/engine/machines";
@@ -132,10 +132,7 @@ describe("machines in the same program", function () {
                 host: master.host + suffix,
             }));
             const { status, output } = previewOf({ masters });
-            assert.match(
-                output,
-                /machine or address of a host that leaves: .*m2-g2 \(of m2\).*Pulumi resource a new name/s,
-            );
+            assert.match(output, /m2-g2 gets the resource m2 of m2, which changes.*Pulumi resource a new name/s);
             assert.notEqual(status, 0);
         }
         changeMachines({ m1: "a", m2: "a", m3: "a" }, { resources: undefined });
@@ -161,9 +158,11 @@ describe("machines in the same program", function () {
         });
     }
 
-    it("keeps the old worker while the new one has no Node, also without 'instance'", () => {
+    it("keeps the old worker while the new one is not seen as a Node, also without 'instance'", () => {
         change({ workers: cluster.config({}, [], ["w2"]).workers });
         changeMachines({}, { withInstance: false, isHurried: true });
+        rmSync(join(cluster.stack.folder, "ready"));
+        assert.doesNotMatch(up(/in vain for an answer of a master/).ran, /leave|release|reset|deleted/);
         write("ready", "m1\nw1\n");
         assert.doesNotMatch(up(/w2: it has joined, but has no Node/).ran, /leave|release|reset|deleted/);
         write("ready", "m1\nw1\nw2\n");

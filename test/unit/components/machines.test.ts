@@ -65,29 +65,32 @@ describe("machines that change, but keep their instance", () => {
 
 describe("the machine of a host that leaves", () => {
     const masters = [{ name: "m1", host: "192.0.2.11" }];
+    const ofServer = "w2 gets the resource server of w1, which changes";
     /** w1 at 192.0.2.21 leaves, and w2 is listed. */
     function successors(host, records = {}, machine = undefined) {
         const previous = previousWith(["m1", "w1"], { "w1-host": { connection: { host: "192.0.2.21", port: 22 } } });
         const plan = planCluster(smallCluster({ masters, workers: [{ name: "w2", host }] }));
         const machines = machine ? [{ name: "w2", role: "worker", ...machine }] : [];
-        return reusedMachines(plan, { ...previous, machines: new Map(Object.entries(records)) }, machines).map(
-            ({ successor }) => successor,
-        );
+        return reusedMachines(plan, { ...previous, machines: new Map(Object.entries(records)) }, machines);
     }
 
     it("is recognized by its address", () => {
-        assert.deepEqual([successors("192.0.2.21"), successors("192.0.2.22")], [["w2"], []]);
+        assert.deepEqual([successors("192.0.2.21"), successors("192.0.2.22")], [["w2 gets the address of w1"], []]);
     });
 
-    it("is recognized by a resource that changes, but not by one that stays or that other hosts come from", () => {
-        const records = { m1: { sources: ["bastion"] }, w1: { sources: ["bastion", "key", "server"] } };
+    it("is recognized by a resource that changes, but not by one that stays or that a staying host comes from", () => {
+        const records = {
+            m1: { sources: ["bastion"] },
+            w0: { sources: ["server"] },
+            w1: { sources: ["bastion", "key", "server"] },
+        };
         const changing = (...changedSources) => successors("192.0.2.22", records, { changedSources });
-        assert.deepEqual([changing("server"), changing("bastion"), changing()], [["w2"], [], []]);
+        assert.deepEqual([changing("server"), changing("bastion"), changing()], [[ofServer], [], []]);
     });
 
     it("is recognized in a record of version 0.4.0", () => {
         const machine = { resources: "new", resourcesBefore: "old", changedSources: ["server"] };
-        assert.deepEqual(successors("192.0.2.22", { w1: { resources: "old" } }, machine), ["w2"]);
+        assert.deepEqual(successors("192.0.2.22", { w1: { resources: "old" } }, machine), [ofServer]);
         assert.deepEqual(successors("192.0.2.22", { w1: { resources: "old" }, m1: { resources: "old" } }, machine), []);
     });
 });

@@ -115,6 +115,14 @@ describe("the wait for workloads", () => {
         await assert.rejects(replace("data-0", "data-1"), /no node can run/);
     });
 
+    it("stops a replacement, but no other removal, if no master tells what runs", async () => {
+        const watch = new WorkloadWatch({ list: () => Promise.reject(new Error("down")) }, {});
+        const replacement = { isReplacement: true, lostClaims: [] };
+        await assert.rejects(watch.nodes(replacement), /Nodes cannot be listed .*down.*whether all pods fit/);
+        await assert.rejects(watch.record({ name: "w1" }, "removal", replacement), /workloads of w1 cannot be/);
+        assert.deepEqual(await watch.nodes({ ...replacement, isReplacement: false }), []);
+    });
+
     it("does not take a Node that is gone for one whose network has returned", async () => {
         const clock = mock.method(Date, "now", () => clock.mock.callCount() * 3_600_000);
         await assert.rejects(
