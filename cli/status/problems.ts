@@ -248,7 +248,7 @@ function adviceFor(reason: string, { node, failedAt }: HostStatus, status: Clust
         return "it accepts connections, but is slow: look at its load, disk and network, then run this again";
     }
     if (failedAt === "command") {
-        return "the SSH login works: correct this error on the host, then run this again";
+        return "SSH accepts the login: correct this error on the host, then run this again";
     }
     if (failedAt !== "connection") {
         return `check login, host key and sudo, and /var/log/auth.log on ${failedAt === "bastion" ? "the bastion" : "this host"}`;

@@ -16,8 +16,9 @@ export function reuseRefusals(reuses: string[]): string[] {
         return [];
     }
     return [
-        `A host leaves at the end of the run, and needs its machine and its address until then. But ${reuses.slice(0, 5).join("; ")}${reuses.length > 5 ? "; and so on" : ""}.`,
-        `To replace a host, ${newMachines}. Any other resource that is named here needs a new name, too. To use a machine again, remove its host in one run, and add it in the next.`,
+        `A host cannot be renamed: it leaves at the end of the run, and needs its machine and its address until then. But ${reuses.slice(0, 5).join("; ")}${reuses.length > 5 ? "; and so on" : ""}.`,
+        "To keep the machine, restore the former name, or remove the host in one run and add it in the next.",
+        `To replace a machine that this program creates, ${newMachines}. A resource that is named above needs a new name in any case.`,
         `If a disk is gone already, first run 'pulumi up' with the former entry and 'lost: true', in place of the new entry. If the cluster no longer answers, follow docs/recovery.md. ${seeMachines}`,
     ];
 }

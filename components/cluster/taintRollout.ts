@@ -70,7 +70,7 @@ function announce(record: TaintRecord, cluster: pulumi.Resource): void {
     const evicting = nodes.filter((node) => addedTaints(record, node).some(({ effect }) => effect === "NoExecute"));
     if (evicting.length > 0) {
         pulumi.log.warn(
-            `A new taint with NoExecute deletes all pods on ${someNames(evicting)} that do not tolerate it, at once, and ignores disruption budgets. To move them in order, first run 'pulumi up' with 'drained: true' on these nodes`,
+            `A new taint with NoExecute deletes all pods on ${someNames(evicting)} that do not tolerate it, at once, and ignores disruption budgets. That can include the pod network's agent. To move pods in order, these nodes need 'drained: true' in an earlier run; remove it afterwards`,
             cluster,
         );
     }

@@ -27,7 +27,7 @@ const advice: Record<FailedAt, string> = {
     bastion: "check the login and the host key of its bastion",
     "host-key": "check its address and its host key",
     login: "check its user, key and sudo; if the login is only slow, look at its load",
-    command: "the SSH login works: correct this error on the host, then run this again",
+    command: "SSH accepts the login: correct this error on the host, then run this again",
 };
 
 export function reportOf(name: string, outcome: TimedOutcome): HostReport {
