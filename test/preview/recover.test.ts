@@ -64,6 +64,7 @@ describe("recovery command", function () {
         );
         const before = cluster.hosts.connections();
         cluster.hosts.answer("127.0.0.10", "etcd=none\nready=127.0.0.12:6443\n");
+        cluster.hosts.answer("127.0.0.14", "etcd=no-quorum\nindex=70\n");
         assert.match(cluster.stack.recover("m1").output, /127\.0\.0\.12:6443/);
         assert.equal(cluster.hosts.connections() - before, masters.length + 1);
     });
