@@ -55,7 +55,7 @@ for (const runner of ["command", "plugin"] as const) {
         });
 
         it("are hidden alone if the commands read the configuration from the state", () => {
-            cluster.hosts.answer("127.0.0.11", `fault\tetcd-prefix is /${mark}2\tlook\n`);
+            cluster.hosts.answer("127.0.0.11", `fact\tmembership\tjoined\nfault\tetcd-prefix is /${mark}2\tlook\n`);
             const { output } = cluster.stack.status("--cluster", "c");
             assert.match(output, /m1: etcd-prefix is \[secret\]/);
             cluster.hosts.answer("127.0.0.11", `name=/${mark}2\ttaken=now\tsize=1\tkeys=1\n`);
