@@ -21,6 +21,8 @@ interface Options {
     protect: boolean;
     /** URN. */
     parent: string;
+    /** All that the SDK sends, by the names in its protocol. */
+    request: Record<string, unknown>;
 }
 
 const privateKey = "-----BEGIN OPENSSH PRIVATE KEY-----";
@@ -116,6 +118,7 @@ function rememberOptions(): Map<string, Options> {
             dependencies: [...request.getDependenciesList()].sort(),
             protect: request.getProtect(),
             parent: request.getParent(),
+            request: request.toObject(),
         });
         register(request, ...rest);
     };
@@ -129,4 +132,5 @@ interface RegisterRequest {
     getDependenciesList(): string[];
     getProtect(): boolean;
     getParent(): string;
+    toObject(): Record<string, unknown>;
 }
