@@ -64,4 +64,17 @@ describe("the deadline of CI", () => {
         assert.equal(status, 1);
         assert.match(stdout, /== lint: 0 passed, 0 failed, 1 skipped .* out of time/);
     });
+
+    it("names all such stages in the line before the last one of .ci/run", () => {
+        writeFileSync(
+            join(folder, "npm"),
+            "#!/bin/sh\nTESTS_DEADLINE=1 node_modules/.bin/tsx test/main.ts lint types\n",
+            { mode: 0o755 },
+        );
+        const { stdout } = spawnSync(".ci/run", {
+            env: { ...process.env, PATH: `${folder}:${process.env.PATH}` },
+            encoding: "utf8",
+        });
+        assert.match(stdout, /lack of time\. Run: .* -- lint types lint types\n0 passed, 0 failed, 4 skipped\n$/);
+    });
 });
