@@ -35,25 +35,31 @@ const variants = {
     "external-ca": { pki: { external: externalCa } },
     adopted: { masters: [{ ...m1, adopt: true }, m2, m3], network: { cni: "none" }, containerd: { upgrade: true } },
     rotations: { encryption: { rotate: "write" }, pki: { rotate: "trust" }, protect: true },
+    "addons-and-snapshots": {
+        addons: [{ name: "chart", chart: "oci://example.com/chart", version: "1.0.0" }],
+        snapshots: { s3: { endpoint: "https://s3.example.com", bucket: "snapshots", accessKeyId: "id" } },
+        s3SecretAccessKey: "secret",
+    },
     recovered: { encryption: {}, recovered: { "c-recovered": recoveredFacts, ...recoveredSecrets("c") } },
 };
 
 /** The fields of a request that are printed elsewhere, or that depend on the SDK or on the place in the code. */
 const notOptions =
-    /^(type|name|parent|custom|object|version|dependenciesList|accept|supports|uses|aliasspecs|sourceposition|.*stacktrace|plugin|deletebeforereplacedefined)/;
+    /^(type|name|parent|custom|object|version|dependenciesList|aliasspecs|sourceposition|deletebeforereplacedefined)$|^(accept|supports|uses|plugin)|stacktrace/;
 
+const archive = /H4sI[\w+/=]+/;
 const scriptNames = new Map<string, string>();
 
 /** An edit of a script does not change the graph, but another choice of scripts does. */
-function namesIn(archive: string) {
-    const list = () => execFileSync("tar", ["-tz"], { input: Buffer.from(archive, "base64"), encoding: "utf8" });
-    return scriptNames.get(archive) ?? scriptNames.set(archive, list()).get(archive);
+function namesIn(scripts: string) {
+    const list = () => execFileSync("tar", ["-tz"], { input: Buffer.from(scripts, "base64"), encoding: "utf8" });
+    return scriptNames.get(scripts) ?? scriptNames.set(scripts, list()).get(scripts);
 }
 
 function digestOf(value: unknown) {
     const text = JSON.stringify(value, (key, part) => (key === "digest" ? undefined : part));
     const withoutSalt = text.replaceAll(/U2FsdGVkX1[\w+/=]+/g, "sealed");
-    return shortDigest(withoutSalt.replaceAll(/H4sI[\w+/=]+/g, namesIn).replaceAll(projectFolder, "")).slice(0, 6);
+    return shortDigest(withoutSalt.replace(archive, "").replaceAll(projectFolder, "")).slice(0, 6);
 }
 
 const short = (urn) => urn.split("::").pop();
@@ -62,16 +68,20 @@ function describeResource({ type, name, inputs, parent, dependencies, request }:
     const { propertydependenciesMap, ...rest } = request;
     const ofInputs = propertydependenciesMap.map(([key, { urnsList }]) => [key, urnsList.sort()]).sort();
     const inWords = (value) =>
-        [value].flat().some((part) => typeof part === "object") ? digestOf(value) : short(`${value}`);
+        [value].flat().some((part) => typeof part === "object")
+            ? digestOf(value)
+            : [value].flat().map((part) => short(`${part}`));
     const options = Object.entries(rest)
         .filter(([key, value]) => !notOptions.test(key) && value && value.length !== 0)
         .map(([key, value]) => `${key.replace(/List$/, "")}=${inWords(value)}`);
     const digests = Object.entries(inputs).map(([key, value]) => `${key}=${digestOf(value ?? null)}`);
+    const [scripts] = archive.exec(JSON.stringify(inputs)) ?? [];
     return [
         `${name} ${type} in ${short(parent) || "the stack"}`,
         dependencies.length > 0 && `after ${dependencies.map(short).sort().join(" ")}, by inputs ${digestOf(ofInputs)}`,
         options.length > 0 && `options ${options.join(" ")}`,
         digests.length > 0 && `inputs ${digests.sort().join(" ")}`,
+        scripts && `scripts ${digestOf(namesIn(scripts))}`,
     ]
         .filter(Boolean)
         .join("\n    ");
