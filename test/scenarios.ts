@@ -58,6 +58,7 @@ export const groups: Record<string, string[]> = {
     operations: ["maintenance", "lostState", "defragment", "cisProfile"],
     recover: ["lostObjects", "lostQuorum"],
     rotation: ["rotationExternalEtcd", "rotationStacked"],
+    simulatedSteps: ["simulatedSteps"],
     upgradeInterrupted: ["upgradeTakenBack"],
 };
 

@@ -28,6 +28,11 @@ const stepTests = inParallel("test/steps/*.test.ts");
 const sshTools: BuildTool[] = ["sshd", "ssh-keygen", "ssh-agent"];
 const aptTools: BuildTool[] = ["gpg", "dpkg-deb", "apt-ftparchive"];
 const withEngine = { tools: sshTools, pieces: pulumiPieces, needsRoot: true };
+const withSimulation = {
+    tools: [...sshTools, "ip" as const],
+    pieces: [...pulumiPieces, "bundle"],
+    needsRoot: true,
+};
 const withLab = {
     tools: [...sshTools, ...aptTools, "curl" as const],
     pieces: [...pulumiPieces, "bundle", "lab-rootfs", "lab-rootfs@13", "kubernetes-e2e"],
@@ -42,26 +47,27 @@ const staticChecks: Part[] = [
 
 const quick: Part[] = [...staticChecks, mocha("mocha", [])];
 
-/** CI skips the last stages if it runs out of time, so the test of a real cluster comes early. */
+/** CI skips the last stages if it runs out of time. So a real cluster and the guards of data come first, and our own tools last. */
 const integration: Part[] = [
     { ...onShellScripts("shellcheck", () => "shellcheck", ["--shell=bash"]), tools: ["git", "shellcheck"] },
     {
         ...onShellScripts("shfmt", () => join(pieceFolder("shfmt"), "bin", "shfmt"), ["-i", "2", "-ci", "-bn", "-d"]),
         pieces: ["shfmt"],
     },
+    { ...mocha("cluster", withoutLong("cluster")), ...withLab },
+    { ...mocha("stories", ["test/simulation/*.test.ts"]), ...withSimulation },
+    { ...mocha("mistakes", ["test/mistakes/*.test.ts"]), ...withEngine },
+    { ...mocha("plan", inParallel("test/plan/*.test.ts")), ...withEngine },
     {
         ...mocha("programs", inParallel("test/programs/*.test.ts")),
         tools: ["age", "shellcheck", ...aptTools],
         pieces: [...pulumiPieces, "bundle"],
     },
-    { ...mocha("cluster", withoutLong("cluster")), ...withLab },
-    { ...mocha("plan", inParallel("test/plan/*.test.ts")), ...withEngine },
     { ...mocha("preview", inParallel("test/preview/*.test.ts")), ...withEngine },
-    { ...mocha("mistakes", ["test/mistakes/*.test.ts"]), ...withEngine },
-    { ...mocha("outside", ["test/outside/*.test.ts"]), ...withLab },
-    { ...goModule("command-plugin", "toolchain/command-plugin"), ...withEngine },
-    { ...mocha("lab", ["test/lab/*.test.ts"]), ...withLab },
     { ...mocha("external-etcd", withoutLong("packages")), ...withLab },
+    { ...mocha("outside", ["test/outside/*.test.ts"]), ...withLab },
+    { ...mocha("lab", ["test/lab/*.test.ts"]), ...withLab },
+    { ...goModule("command-plugin", "toolchain/command-plugin"), ...withEngine },
     // npm test runs the same tests with a sample of the points.
     optionalInCi(mocha("steps", stepTests, { env: { STEP_POINTS: "all" } }), [
         "hosts",
@@ -109,7 +115,7 @@ export const suites: Record<string, Part[]> = {
     long: longTests.map(onClusters),
 };
 
-/** These run only by name, because the scenarios include them. */
+/** These run only by name. The scenarios include all of them that test the product. */
 export const withinScenarios: Part[] = [...Object.values(partsOfScenarios).flat(), ...Object.keys(groups)].map(
     onClusters,
 );

@@ -24,7 +24,7 @@ export class LoopbackEtcd {
 
     /** Does not wait until the members answer. */
     async start(names: string[], flags: string[]): Promise<void> {
-        unpackImage(this.folder);
+        unpackImage(this.folder, "etcd");
         for (const [index, name] of names.entries()) {
             const address = `127.0.0.${11 + index}`;
             const [clientUrl, peerUrl] = await Promise.all([freeUrl(address), freeUrl(address)]);
@@ -59,13 +59,13 @@ async function freeUrl(address: string): Promise<string> {
     return `http://${address}:${port}`;
 }
 
-/** Unpacks the last layer of etcd's image, which has the programs. */
-function unpackImage(folder: string): void {
+/** Unpacks the last layer of one of the bundle's images for masters, which has the programs. */
+export function unpackImage(folder: string, name: string): void {
     const archive = join(pieceFolder("bundle"), "images/master.tar");
     const read = (path: string): Buffer => execFileSync("tar", ["-xOf", archive, path], { maxBuffer: 2 ** 30 });
     const blob = ({ digest }: { digest: string }): Buffer => read(`blobs/${digest.replace(":", "/")}`);
     const { manifests } = JSON.parse(read("index.json").toString());
-    const image = manifests.find((manifest: object) => JSON.stringify(manifest).includes("/etcd:"));
+    const image = manifests.find((manifest: object) => JSON.stringify(manifest).includes(`/${name}:`));
     const { layers } = JSON.parse(blob(image).toString());
     execFileSync("tar", ["-xC", folder], { input: blob(layers.at(-1)) });
 }

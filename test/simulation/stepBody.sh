@@ -1,0 +1,12 @@
+# The BASH_ENV of a simulated machine. When hosts/step has let a step begin, servers.ts does its work.
+
+# The disk is in memory, and a test must be able to delete it.
+sync() { :; }
+chattr() { :; }
+
+[[ $0 == */steps/*.sh ]] || return 0
+set -euo pipefail
+. "$STEP_LIB/core/hold.sh"
+answer=$(curl --silent --show-error --header Expect: --header "Words: $ADDRESS $STEP_NAME $*" --data-binary @- "$SIMULATION/step")
+eval "$answer"
+[[ $STEP_NAME == @(hold|release|refuse-deletion) ]] || exit 0

@@ -1,0 +1,60 @@
+import { strict as assert } from "node:assert";
+import { mendedFaults, openFaults } from "./knownFaults";
+import type { Outcome } from "./player";
+import { Players } from "./players";
+import { generate, knownAs, newFaults, playAndShrink, report } from "./search";
+import { inWords } from "./stories";
+
+const seed = 1;
+/** With this step, the stories have different edits and all kinds of trouble. */
+const sample = Array.from({ length: 14 }, (_, index) => 13 * index + 3);
+
+/** A second edit or a flag may keep a run from its moment. */
+const hasItsTrouble = ({ story: [first], runs }: Outcome) =>
+    first.edits.length > 1 || first.flags || !runs[0].hasTroubleMissed;
+
+describe("stories on a simulated cluster", function () {
+    this.timeout(1_800_000);
+
+    let players: Players;
+    let playing: Map<unknown, Promise<Outcome>>;
+    before(() => {
+        players = new Players();
+        // All begin now, so that each core has one.
+        playing = new Map([
+            ...openFaults.map((known) => [known, playUntilShown(known)]),
+            ...Object.values(mendedFaults).map((story) => [story, players.play(story)]),
+            ...sample.map((number) => [number, playAndShrink(players, seed, number)]),
+        ]);
+    });
+    after(() => players?.stop());
+
+    const shows = (known, outcome: Outcome) => outcome.faults.some((fault) => knownAs(fault, outcome) === known);
+
+    /** Steps that run at the same time can end in another order. */
+    async function playUntilShown(known, tries = 3) {
+        const outcome = await players.play(known.story);
+        return shows(known, outcome) || tries === 1 ? outcome : playUntilShown(known, tries - 1);
+    }
+
+    async function check(key, isAsExpected: (outcome: Outcome) => boolean, advice = "") {
+        const outcome = await playing.get(key);
+        assert.ok(newFaults(outcome).length === 0, `\n${report(outcome)}`);
+        assert.ok(isAsExpected(outcome), `${advice}\n${report(outcome)}`);
+    }
+
+    for (const known of openFaults) {
+        it(`still show the open fault: ${known.title}`, () =>
+            check(known, (outcome) => shows(known, outcome), "If it is mended, move its story to mendedFaults."));
+    }
+
+    for (const [title, story] of Object.entries(mendedFaults)) {
+        it(`no longer show: ${title}`, () =>
+            check(story, ({ faults, runs }) => faults.length === 0 && !runs.some((run) => run.hasTroubleMissed)));
+    }
+
+    for (const number of sample) {
+        it(`show no new fault: ${generate(seed, number).map(inWords).join(" ")}`, () =>
+            check(number, hasItsTrouble, "The edit has other moments now. Run: npm run test:stories -- --record"));
+    }
+});
