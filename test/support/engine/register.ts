@@ -21,7 +21,7 @@ interface Options {
     protect: boolean;
     /** URN. */
     parent: string;
-    /** All that the SDK sends, by the names in its protocol. */
+    /** All that the SDK sends except for the inputs, by the names in its protocol. */
     request: Record<string, unknown>;
 }
 
@@ -118,7 +118,7 @@ function rememberOptions(): Map<string, Options> {
             dependencies: [...request.getDependenciesList()].sort(),
             protect: request.getProtect(),
             parent: request.getParent(),
-            request: request.toObject(),
+            request: { ...request.toObject(), object: undefined },
         });
         register(request, ...rest);
     };

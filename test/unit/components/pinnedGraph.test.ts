@@ -45,7 +45,7 @@ const variants = {
 
 /** The fields of a request that are printed elsewhere, or that depend on the SDK or on the place in the code. */
 const notOptions =
-    /^(type|name|parent|custom|object|version|dependenciesList|aliasspecs|sourceposition|deletebeforereplacedefined)$|^(accept|supports|uses|plugin)|stacktrace/;
+    /^(type|name|parent|custom|version|dependenciesList|aliasspecs|sourceposition|deletebeforereplacedefined)$|^(accept|supports|uses|plugin)|stacktrace/;
 
 const archive = /H4sI[\w+/=]+/;
 const scriptNames = new Map<string, string>();
