@@ -58,7 +58,6 @@ export const groups: Record<string, string[]> = {
     operations: ["maintenance", "lostState", "defragment", "cisProfile"],
     recover: ["lostObjects", "lostQuorum"],
     rotation: ["rotationExternalEtcd", "rotationStacked"],
-    simulatedSteps: ["simulatedSteps"],
     upgradeInterrupted: ["upgradeTakenBack"],
 };
 
@@ -101,6 +100,8 @@ export const scenarios: Record<string, string> = {
     package: "Programs with a Helm chart, with their own machines, and in other languages",
     ownProgram: "`status`, `cis`, `snapshot` and `recover` for one of two clusters in your own program",
     mistakes: "`--replace`, a run of an earlier version, and the way back from `pulumi destroy`",
+    simulatedSteps:
+        "The steps of [the stories](../CONTRIBUTING.md#stories) do the same to Nodes, etcd's members and backends as the real ones",
     faults: "Four [faults](faults.md) while the cluster grows and shrinks",
     newestVersion: "Create a cluster with the release candidate of Kubernetes 1.38, and upgrade one from 1.37 to it",
     oldVersions:

@@ -115,7 +115,7 @@ export const suites: Record<string, Part[]> = {
     long: longTests.map(onClusters),
 };
 
-/** These run only by name. The scenarios include all of them that test the product. */
+/** These run only by name, because the scenarios include them. */
 export const withinScenarios: Part[] = [...Object.values(partsOfScenarios).flat(), ...Object.keys(groups)].map(
     onClusters,
 );
