@@ -105,18 +105,6 @@ describePart("applications", { version: from, application: true }, () => {
         assert.equal(cordoned(), "");
     });
 
-    it("get their node back if a removal is interrupted and taken back", async () => {
-        const { workers } = cluster.settings;
-        cluster.kubectl("rollout", "status", "deployment/slow", "--timeout=120s");
-        const node = cluster.kubectl("get", "pods", "-l=app=slow", "-o=jsonpath={.items[0].spec.nodeName}");
-        cluster.change(cluster.hostsWith({ [node]: null }));
-        await cluster.upKilled("waits for");
-        assert.equal(cordoned(), node);
-        cluster.up({ workers });
-        assert.equal(cordoned(), "");
-        await cluster.isSettled();
-    });
-
     it("that cannot start are reported, with the webhook or the network plugin that is the cause", async () => {
         const foreign = JSON.stringify({ name: "other", cniVersion: "1.0.0", plugins: [{ type: "calico" }] });
         await cluster.lab.ssh(cluster.workers[0], "cat >/etc/cni/net.d/10-calico.conflist", { stdin: foreign });

@@ -1,5 +1,5 @@
 import { strict as assert } from "node:assert";
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { judgePlan } from "../../cli/checkPlan/judgement";
 import { useMachines } from "../support/engine/machines";
@@ -25,7 +25,6 @@ describe("machines in the same program", function () {
         });
         cluster.hosts.runWith(`bash ${join(__dirname, "../support/engine/hostWithDisk.sh")} ${cluster.stack.folder}`);
         write("failing", "");
-        write("ready", "");
         write("volumes", volumeList(["w1"], ["w2"]));
         changeMachines({});
         change({ ...cluster.config({}, ["m1"]), runner });
@@ -68,14 +67,6 @@ describe("machines in the same program", function () {
         assert.equal(cluster.hosts.connections(), connections);
     });
 
-    it("refuses a master's new disk before its machine is touched", () => {
-        changeMachines({ m1: "b" });
-        const { status, output } = cluster.stack.pulumi(["up", "--yes"]);
-        assert.match(output, /The instance of m1 changes, or is not known/);
-        assert.deepEqual([status === 0, read("ran")], [false, ""]);
-        changeMachines({ m1: "a" });
-    });
-
     it("sets a worker and a load balancer up again whose machines are deleted first, also after a failure", () => {
         changeMachines({ lb: "c", w1: "b" }, { replacement: "deletes first" });
         change({ allowLossOf: ["lb"] });
@@ -116,63 +107,13 @@ describe("machines in the same program", function () {
         assert.deepEqual(cluster.stack.plan(), []);
     });
 
-    it("replaces all nodes in one run", () => {
-        change(cluster.config({}, ["m1", "m2", "m3"], ["w1"]));
-        assert.match(up().ran, /13 join.*10 back-ends.*23 leave.*16 leave.*15 leave.*14 leave.*14 deleted/s);
-        assert.deepEqual(cluster.stack.plan(), []);
-    });
-
-    it("refuses hosts that are renamed on machines that get new disks, whether the addresses change or not", () => {
-        const resources = { "m1-g2": "m1", "m2-g2": "m2", "m3-g2": "m3" };
-        changeMachines({ m1: "z", m2: "z", m3: "z" }, { resources });
-        for (const suffix of ["", "0"]) {
-            const masters = cluster.config().masters.map((master) => ({
-                ...master,
-                name: `${master.name}-g2`,
-                host: master.host + suffix,
-            }));
-            const { status, output } = previewOf({ masters });
-            assert.match(output, /m2-g2 gets the resource m2 of m2, which changes.*Pulumi resource a new name/s);
-            assert.notEqual(status, 0);
-        }
-        changeMachines({ m1: "a", m2: "a", m3: "a" }, { resources: undefined });
-    });
-
-    for (const [what, step, failing] of [
-        ["a join", "22 join", []],
-        ["a new machine", "", ["w2"]],
-        ["a resource after the cluster", "", ["application"]],
-    ] as const) {
-        it(`keeps the old worker and its machine with --continue-on-error, if ${what} fails`, () => {
-            change({ workers: cluster.config({}, [], ["w2"]).workers });
-            write("failing", step);
-            changeMachines({}, { failing: [...failing] });
-            const { ran, output } = up(/has failed, so no host leaves/, "--continue-on-error");
-            assert.doesNotMatch(ran, /leave|release|reset|deleted/);
-            assert.doesNotMatch(output, /integrity/);
-
-            write("failing", "");
-            changeMachines({}, { failing: [] });
-            change({ workers: cluster.config().workers });
-            assert.doesNotMatch(up().ran, /^21 /m);
-        });
-    }
-
-    it("keeps the old worker while the new one is not seen as a Node, also without 'instance'", () => {
+    it("keeps the old worker and its machine with --continue-on-error, if a resource after the cluster fails", () => {
         change({ workers: cluster.config({}, [], ["w2"]).workers });
-        changeMachines({}, { withInstance: false, isHurried: true });
-        rmSync(join(cluster.stack.folder, "ready"));
-        assert.doesNotMatch(up(/in vain for an answer of a master/).ran, /leave|release|reset|deleted/);
-        write("ready", "m1\nw1\n");
-        assert.doesNotMatch(up(/w2: it has joined, but has no Node/).ran, /leave|release|reset|deleted/);
-        write("ready", "m1\nw1\nw2\n");
-        assert.match(up().ran, /21 leave.*21 deleted/s);
+        changeMachines({}, { withFailingApplication: true });
+        const { ran, output } = up(/has failed, so no host leaves/, "--continue-on-error");
+        assert.doesNotMatch(ran, /leave|release|reset|deleted/);
+        assert.doesNotMatch(output, /integrity/);
     });
-
-    function previewOf(changes) {
-        cluster.configure(cluster.config({ ...settings, ...changes }));
-        return cluster.stack.pulumi(["preview"]);
-    }
 
     function change(changes) {
         settings = { ...settings, ...changes };

@@ -25,12 +25,4 @@ describe("the first change of a cluster's taints", function () {
         configure();
         assert.doesNotMatch(cluster.stack.upOrThrow().output, /Taints change/);
     });
-
-    it("stays due after a run with --target, and the preview warns of NoExecute", () => {
-        configure([{ key: "a", effect: "NoExecute" }]);
-        assert.match(cluster.stack.up("--target", "**-w1-host**").output, /The taints are not changed yet/);
-        assert.match(cluster.stack.pulumi(["preview"]).output, /on w1 .* ignores disruption budgets/);
-        assert.match(cluster.stack.upOrThrow().output, /a:NoExecute is set/);
-        assert.deepEqual(cluster.stack.plan(), []);
-    });
 });

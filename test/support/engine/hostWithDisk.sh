@@ -1,11 +1,9 @@
 # hostWithDisk.sh FOLDER: stands for the steps of a host whose disk is the file FOLDER/ADDRESS. Only a join writes it.
-# FOLDER/ready names the Nodes, which are all Ready.
 read -r _ _ address _ <<<"$SSH_CONNECTION"
 marker=/var/lib/kubeadm-ha/joined
 case $SSH_ORIGINAL_COMMAND in
   *$marker*) exec sh -c "${SSH_ORIGINAL_COMMAND//$marker/$1/$address}" ;;
   *persistentvolumes*) exec cat "$1/volumes" ;;
-  *'get nodes'*) exec awk -v word="$(grep -oE '[0-9a-f-]{36}')" '{ print word "\t" $0 "\tTrue" }' "$1/ready" ;;
 esac
 cat >/dev/null
 [[ $SSH_ORIGINAL_COMMAND =~ /step\ ([a-z-]+) ]] || exit 0

@@ -5,12 +5,8 @@ import type { TestStack } from "./stack";
 interface MachineOptions {
     withInstance?: boolean;
     replacement?: string;
-    /** Names of the machines' resources, by the name of the host. Default: that name. */
-    resources?: Record<string, string>;
-    /** Names of the machines whose commands fail. "application" is a resource that comes after the cluster. */
-    failing?: string[];
-    /** Whether the program's waits run out a hundred times as fast. */
-    isHurried?: boolean;
+    /** Adds a resource that comes after the cluster, and fails. */
+    withFailingApplication?: boolean;
 }
 
 /** Gives a stack with the installed package machinesProgram.js. Returns a function that changes its machines. */

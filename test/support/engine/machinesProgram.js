@@ -2,20 +2,13 @@
 const { local } = require("@pulumi/command");
 const pulumi = require("@pulumi/pulumi");
 const { KubeadmCluster } = require("kubeadm-ha");
-const { commands, images, withInstance, replacement, resources, failing = [], isHurried } = require("./machines.json");
-
-if (isHurried) {
-    const [now, start] = [Date.now, Date.now()];
-    Date.now = () => start + (now() - start) * 100;
-}
+const { commands, images, withInstance, replacement, withFailingApplication } = require("./machines.json");
 
 /** Without `replacement`, a new image gives it a new disk, and it keeps its address and host key, as in OpenStack. */
 function machine({ name = "lb", ...entry }) {
-    const resource = resources?.[name] ?? name;
-    const environment = { NAME: resource, ADDRESS: entry.host, IMAGE: images[resource] ?? "a" };
-    const failure = failing.includes(name) && { create: "false", update: "false" };
+    const environment = { NAME: name, ADDRESS: entry.host, IMAGE: images[name] ?? "a" };
     const options = replacement && { replaceOnChanges: ["*"], deleteBeforeReplace: replacement === "deletes first" };
-    const { stdout } = new local.Command(resource, { ...commands, ...failure, environment }, options);
+    const { stdout } = new local.Command(name, { ...commands, environment }, options);
     const late = (value) => stdout.apply(() => value);
     return { ...entry, name, ...(withInstance ? { instance: late(environment.IMAGE) } : { host: late(entry.host) }) };
 }
@@ -28,7 +21,7 @@ module.exports = async () => {
         masters: settings.masters.map(machine),
         workers: settings.workers.map(machine),
     });
-    if (failing.includes("application")) {
+    if (withFailingApplication) {
         new local.Command("application", { create: "false", triggers: [cluster.kubernetesVersion] });
     }
     return { kubeconfig: cluster.kubeconfig };
