@@ -31,6 +31,9 @@ export async function playAndShrink(players: Players, seed: number, number: numb
         const key = JSON.stringify(story);
         played.set(key, played.get(key) ?? (await players.play(story)));
         const [first] = played.values();
+        if (first.runs.length === 0) {
+            return true; // the simulation has failed or was stopped, so there is nothing to shrink
+        }
         if (played.size === 1 && kindsOf(first).length > 0) {
             console.log(`Story ${number} has a new fault. The search for a shorter story takes some minutes.\n`);
         }
