@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
 import { goldenFolder } from "../support/golden";
-import { edits, takeBack } from "./edits";
+import { edits, savedFile, takeBack } from "./edits";
 
 /** One `pulumi up`. */
 export interface Run {
@@ -110,7 +110,7 @@ function sometimes<Value>(arbitrary: fc.Arbitrary<Value>, percent: number) {
     );
 }
 
-const savedHosts = ["w1", "w2", "m1", "m2", "m3", "lb1", "lb2"];
+const savedHosts = [...savedFile.workers, ...savedFile.masters, ...savedFile.loadBalancers].map(({ name }) => name);
 
 /** Each gets as many stories, or the many steps that only keep records would get most. The first match counts. */
 const kindsOfMoments = [
