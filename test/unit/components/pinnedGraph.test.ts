@@ -1,4 +1,5 @@
 import { execFileSync } from "node:child_process";
+import { runtime } from "@pulumi/pulumi";
 import { shortDigest } from "../../../components/hostFiles/shortDigest";
 import { projectFolder } from "../../../toolchain/projectState";
 import { externalCa, hostKey, pairCluster, smallCluster } from "../../support/configs/examples";
@@ -10,6 +11,19 @@ const { masters, workers } = smallCluster();
 const [m1, m2, m3] = masters;
 const host = (name, number, more = {}) => ({ name, host: `192.0.2.${number}`, hostKey, ...more });
 const usual = { workers: [...workers, host("w2", 22)] };
+
+const everyRole = {
+    loadBalancer: undefined,
+    loadBalancers: [host("lb1", 7), host("lb2", 8), host("lb3", 9, { lost: true })],
+    virtualIp: { address: "192.0.2.6" },
+    etcd: {
+        topology: "external",
+        hosts: [host("e1", 31, { reset: true }), host("e2", 32), host("e3", 33), host("e4", 34, { lost: true })],
+    },
+    snapshots: { s3: { endpoint: "https://s3.example.com", bucket: "snapshots", accessKeyId: "id" } },
+    s3SecretAccessKey: "secret",
+    maintenance: { generation: 1 },
+};
 
 /** What each has in addition to the usual cluster. */
 const variants = {
@@ -39,6 +53,15 @@ const variants = {
         addons: [{ name: "chart", chart: "oci://example.com/chart", version: "1.0.0" }],
         snapshots: { s3: { endpoint: "https://s3.example.com", bucket: "snapshots", accessKeyId: "id" } },
         s3SecretAccessKey: "secret",
+    },
+    managed: { adoption: "managed", network: { cni: "none" } },
+    "lost-balancer-and-member": everyRole,
+    drift: {
+        ...everyRole,
+        drift: true,
+        workers: [host("w1", 21, { drained: true, reset: true })],
+        ssh: { user: "ops" },
+        sudoPassword: "password",
     },
     recovered: { encryption: {}, recovered: { "c-recovered": recoveredFacts, ...recoveredSecrets("c") } },
 };
@@ -98,13 +121,19 @@ for (const runner of ["command", "plugin"]) {
         const { now } = Date;
         after(() => Object.assign(Date, { now }));
         before(async () => {
+            // Later mocks keep these names, which are in the URNs. Another test of this process may have set others.
+            await runtime.setMocks(
+                { call: () => ({}), newResource: () => ({ id: "", state: {} }) },
+                "project",
+                "stack",
+            );
             Date.now = () => Date.parse("2027-01-01"); // some steps get a certificate for the next day
             ofUsual = await graphOf({ runner });
         });
 
         it("of the usual cluster", () => assertGolden(`graphs/${runner}/usual.txt`, `${ofUsual.join("\n")}\n`));
 
-        for (const [name, changes] of Object.entries(variants)) {
+        for (const [name, changes] of Object.entries(variants).filter(([, one]) => runner === "plugin" || !one.drift)) {
             it(`differs from that as before: ${name}`, async () => {
                 const graph = await graphOf({ ...changes, runner });
                 const titleOf = (resource) => resource.split("\n")[0];
