@@ -12,7 +12,7 @@ readonly lib_compatibility=1
 readonly oldest_beside_37=3.6.11
 
 # too_old_beside OLD NEW: checks whether a member of the version OLD cannot run beside one of the version NEW.
-too_old_beside() { [[ $2 == 3.7.* ]] && is_way_back "$oldest_beside_37" "$1"; }
+too_old_beside() { [[ $2 == 3.7.* ]] && ! is_at_least "$1" "$oldest_beside_37"; }
 
 # Members should have this version before an upgrade to 3.6. Earlier ones can keep removed members and promoted learners in
 # their data, with which 3.6 does not start. kubeadm 1.33 deploys 3.5.21 or 3.5.24, and has no step in between.
@@ -20,7 +20,7 @@ too_old_beside() { [[ $2 == 3.7.* ]] && is_way_back "$oldest_beside_37" "$1"; }
 readonly advised_before_36=3.5.32
 
 # lacks_fixes_for OLD NEW: checks whether etcd advises against an upgrade between these versions. Most clusters survive it.
-lacks_fixes_for() { [[ $1 == 3.5.* && $2 == 3.6.* ]] && is_way_back "$advised_before_36" "$1"; }
+lacks_fixes_for() { [[ $1 == 3.5.* && $2 == 3.6.* ]] && ! is_at_least "$1" "$advised_before_36"; }
 
 # warn_of_missing_fixes OLD NEW
 warn_of_missing_fixes() {

@@ -19,7 +19,7 @@ largest_upload=$((4096 * 1048576)) part_size=$((64 * 1048576))
 refuse_old_curl() {
   local version
   version=$(curl --version | sed -n '1s/^curl \([0-9.]*\).*/\1/p')
-  ! is_way_back "$oldest_curl" "$version" || die "curl $version on this host cannot sign requests for S3" "install curl $oldest_curl or newer"
+  is_at_least "$version" "$oldest_curl" || die "curl $version on this host cannot sign requests for S3" "install curl $oldest_curl or newer"
 }
 
 # s3 FAILURE METHOD PATH [FILE]: sends a signed request, and ends the step unless it was carried out. GET writes to FILE,
