@@ -1,4 +1,3 @@
-import type { ClusterPlan } from "./clusterPlan";
 import { merge } from "./defaults/merge";
 import { unquoted, writeYaml } from "./files/writeYaml";
 import type { CompleteClusterConfig, NodeConfig } from "./schema/cluster";
@@ -39,16 +38,4 @@ export function taintsOf(
 ): Taint[] {
     const all = [...(poolOf(config, node).taints ?? []), ...(node.taints ?? (role === "master" ? ofMasters : []))];
     return [...new Map(all.map((taint) => [taintId(taint), taint])).values()];
-}
-
-/** Returns the plan with the settings of containerd and kubelet that this node has. */
-export function planOfNode(plan: ClusterPlan, node: Pick<NodeConfig, "pool"> = {}): ClusterPlan {
-    const { containerd = {}, kubeletConfiguration = {} } = poolOf(plan, node);
-    return node.pool
-        ? {
-              ...plan,
-              containerd: merge(plan.containerd, containerd),
-              kubeadm: merge(plan.kubeadm, { kubeletConfiguration }) as ClusterPlan["kubeadm"],
-          }
-        : plan;
 }

@@ -5,6 +5,7 @@ import { unknownValue } from "@pulumi/pulumi/runtime/rpc";
 import { filesForPreview } from "../components/hostFiles/filesForPreview";
 import { shortDigest } from "../components/hostFiles/shortDigest";
 import { nameInUrn } from "../components/pulumi/nameInUrn";
+import { kinds } from "../components/pulumi/resourceNames";
 import { mayBeLost } from "../components/ssh/failure";
 import { NotReached } from "../components/ssh/hostRunner";
 import type { HostStepArgs } from "../components/ssh/hostStep";
@@ -82,7 +83,7 @@ export const hostStep: Operations = {
     /** After a refresh, a resource can still have the state of a `remote.Command`. */
     async delete(_id: string, urn: string, state: State & Inputs) {
         await runOnHost(urn, state.connection, state.delete, state.lastStdin ?? state.stdin).catch((error) => {
-            const advice = adviceOnDelete(error, state);
+            const advice = adviceOnDelete(error, urn);
             throw advice ? new Error(`${error.message}\n${advice}`) : error;
         });
     },
@@ -98,16 +99,16 @@ const adviceOnLost =
 const adviceOnLogin =
     "A deletion logs in as the last 'pulumi up' did. If the key, the user, the bastion or the password for sudo has changed since, run 'pulumi up' with the new one and with this host in the configuration. Then try again.";
 
-function adviceOnDelete(error: Error, state: State): string | undefined {
+function adviceOnDelete(error: Error, urn: string): string | undefined {
     if (error instanceof NotReached && !error.isRefused) {
-        return mayBeLost(error.failedAt) && leavesCluster(state) ? adviceOnLost : undefined;
+        return mayBeLost(error.failedAt) && leavesCluster(urn) ? adviceOnLost : undefined;
     }
     const isOfSudo = error.cause instanceof CommandFailed && /^sudo(-rs)?: /.test(error.cause.message);
     return error instanceof NotReached || isOfSudo ? adviceOnLogin : undefined;
 }
 
-function leavesCluster({ delete: last }: State): boolean {
-    return /step (release \S+ )?leave(-etcd)?(?!-)/.test(`${revealed(last)}`);
+function leavesCluster(urn: string): boolean {
+    return kinds.leaving.some((kind) => urn.endsWith(`-${kind}`));
 }
 
 /**

@@ -1,6 +1,6 @@
 import { recoveredNames } from "../../components/pki/recovered";
 import { adoptionType, clusterType, externalEtcdType, pkiType } from "../../components/pulumi/clusterTypes";
-import { type Kind, kindOf } from "../../components/pulumi/resourceNames";
+import { clusterStepResource, type Kind, kindOf } from "../../components/pulumi/resourceNames";
 import { isKept } from "./nodeFate";
 import { isRenewalClock, type Part } from "./part";
 import type { Plan, PlannedResource } from "./plan";
@@ -42,7 +42,8 @@ export function clusterOf(name: string, { clusters }: Plan): string | undefined 
 function initializingNode(cluster: string, { resources }: Plan): string | undefined {
     const named = (name: string): PlannedResource | undefined => resources.find((one) => one.name === name);
     const isNew = (name: string): boolean => named(name)?.operation === "create";
-    const initializes = isNew(`${cluster}-first-master-found`) && !isNew(recoveredNames(cluster).done);
+    const initializes =
+        isNew(clusterStepResource(cluster, "first-master-found")) && !isNew(recoveredNames(cluster).done);
     const host = initializes ? named(`${cluster}-init-host`)?.initHost : undefined;
     return host && `${cluster}-${host}`;
 }

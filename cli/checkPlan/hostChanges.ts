@@ -1,13 +1,12 @@
 import { loadBalancerType } from "../../components/pulumi/clusterTypes";
 import { masterType } from "../../components/pulumi/nodeTypes";
-import type { Kind } from "../../components/pulumi/resourceNames";
+import { type Kind, kinds } from "../../components/pulumi/resourceNames";
 import { type ChangesElsewhere, runsAnotherCommand } from "./changesElsewhere";
 import { type NodeFate, nodeFate } from "./nodeFate";
 import { ofKinds, type Part } from "./part";
 import { upgradeOf } from "./upgrade";
 
 const removedEarlier = "was removed earlier: only its state is deleted, and nothing runs";
-const firstSteps: Kind[] = ["host", "prepare", "install-load-balancer"];
 
 /** What a plan does to a host. Each phrase continues the host's name. */
 export function hostChanges(part: Part, elsewhere: ChangesElsewhere): string[] {
@@ -52,7 +51,7 @@ function fateOfNode(part: Part, { adoption, init }: ChangesElsewhere): string | 
 
 function fateOfLoadBalancer(part: Part): string | undefined {
     if (has(part, "delete", "install-load-balancer")) {
-        return ofKinds(part, firstSteps)[0].retained ? removedEarlier : "is removed";
+        return ofKinds(part, kinds.first)[0].retained ? removedEarlier : "is removed";
     }
     if (has(part, "delete", "back-ends")) {
         return "is marked lost: nothing runs on it";
@@ -87,7 +86,7 @@ function changeOfNode(part: Part, elsewhere: ChangesElsewhere): string {
 
 /** The scripts are the one part of a first step that is not among its files. */
 function smallChange(part: Part, elsewhere: ChangesElsewhere): string {
-    const [first] = ofKinds(part, firstSteps);
+    const [first] = ofKinds(part, kinds.first);
     if (first && elsewhere.rotation) {
         return "gets other CAs";
     }

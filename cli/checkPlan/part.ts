@@ -1,7 +1,8 @@
 import { clusterType, externalEtcdType, loadBalancerType, pkiType } from "../../components/pulumi/clusterTypes";
+import { workerOf } from "../../components/pulumi/earlierStates";
 import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
 import { stepTypes } from "../../components/pulumi/pluginTypes";
-import { type Kind, kindOf, workerOf } from "../../components/pulumi/resourceNames";
+import { type Kind, kindOf } from "../../components/pulumi/resourceNames";
 import type { PlannedResource } from "./plan";
 
 /** One part of a cluster that a plan changes: a node, an etcd member, the PKI, the initialization … */

@@ -1,4 +1,4 @@
-import { someNames } from "../../components/cluster/summary";
+import { someNames } from "../../components/cluster/someNames";
 import { clusterType, foundingType, loadBalancerType, pkiType } from "../../components/pulumi/clusterTypes";
 import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
 import { stashType } from "../../components/pulumi/pluginTypes";

@@ -1,8 +1,9 @@
 import { clusterType, loadBalancerType, pkiType } from "../../components/pulumi/clusterTypes";
+import { workerKindsBelowCluster } from "../../components/pulumi/earlierStates";
 import { nameInUrn } from "../../components/pulumi/nameInUrn";
 import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
 import { stashType, stepTypes } from "../../components/pulumi/pluginTypes";
-import { kindOf, kinds } from "../../components/pulumi/resourceNames";
+import { clusterStepResource, kindOf, kinds } from "../../components/pulumi/resourceNames";
 import { parseUrn } from "../../components/pulumi/urn";
 
 /** The fields that are read or changed here of a resource in the JSON of `pulumi stack export`. */
@@ -28,7 +29,8 @@ export function withoutNodes(exported: string, cluster: string, names: string[])
         exported,
         cluster,
         (one, parentType) =>
-            nameInUrn(one.urn) === `${cluster}-encryption` || isOfNodes(one, parentType, cluster, names),
+            nameInUrn(one.urn) === clusterStepResource(cluster, "encryption") ||
+            isOfNodes(one, parentType, cluster, names),
     );
 }
 
@@ -57,7 +59,7 @@ export function withoutCluster(exported: string, cluster: string): string {
  * @param masters names of the lost masters
  */
 export function withoutControlPlane(exported: string, cluster: string, masters: string[]): string {
-    const initialized = [`${cluster}-init-host`, `${cluster}-first-master-found`];
+    const initialized = [`${cluster}-init-host`, clusterStepResource(cluster, "first-master-found")];
     return without(
         exported,
         cluster,
@@ -82,7 +84,7 @@ function isOfNodes(
         }
         return [masterType, workerType, etcdMemberType, loadBalancerType].includes(parentType)
             ? nameInUrn(parent) === (parentType === loadBalancerType ? `${node}-lb` : node)
-            : kindOf(nameInUrn(urn), node, [...kinds.ofWorker, ...kinds.outside]);
+            : kindOf(nameInUrn(urn), node, [...workerKindsBelowCluster, ...kinds.outside]);
     });
 }
 

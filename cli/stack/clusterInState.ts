@@ -10,10 +10,11 @@ import {
     foundingType,
     loadBalancerType,
 } from "../../components/pulumi/clusterTypes";
+import { workerOf } from "../../components/pulumi/earlierStates";
 import { nameInUrn } from "../../components/pulumi/nameInUrn";
 import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
 import { stepTypes } from "../../components/pulumi/pluginTypes";
-import { type Kind, kindOf, resourceName, workerOf } from "../../components/pulumi/resourceNames";
+import { type Kind, kindOf, resourceName } from "../../components/pulumi/resourceNames";
 import { type Elevation, elevationOf } from "../../components/ssh/sudo";
 
 type Connection = types.input.remote.ConnectionArgs;

@@ -4,10 +4,7 @@ import type { ClusterStepArgs } from "../nodes/clusterContext";
 import type { HostStep } from "../ssh/hostStep";
 
 /** Gives the stack's kubeconfig and `oidc[].adminGroups` their rights, and nodes the rights that they need to leave. */
-export function grantAccess(
-    { cluster, plan, pki, on, after }: Omit<ClusterStepArgs, "after"> & { after: pulumi.Input<pulumi.Resource>[] },
-    opts: pulumi.CustomResourceOptions,
-): HostStep {
+export function grantAccess({ plan, pki, on, after }: ClusterStepArgs, opts: pulumi.CustomResourceOptions): HostStep {
     const list = {
         apiVersion: "v1",
         kind: "List",
@@ -15,8 +12,5 @@ export function grantAccess(
     };
     const rules = { path: "/run/kubeadm-ha/access.json", mode: "0644", content: `${JSON.stringify(list, null, 2)}\n` };
     const files = pki.administratorFiles.apply((administrator) => [...administrator, rules]);
-    return on.host.stepNamed(`${cluster}-access`, "grant-access", pulumi.secret(files), {
-        ...opts,
-        dependsOn: [...after, on.prepared],
-    });
+    return on.host.register("access", { files: pulumi.secret(files) }, { ...opts, dependsOn: [...after, on.prepared] });
 }

@@ -7,12 +7,10 @@ import type { ClusterPlan } from "../../config/clusterPlan";
 import type { Tree } from "../../config/files/tree";
 import type { Machine } from "../machines/machine";
 import { addonsType } from "../pulumi/clusterTypes";
-import { throwWithFixedMessage } from "../pulumi/fixedMessage";
 import { withSecretsMarked } from "../pulumi/keepSecret";
+import { ProgramWork } from "../pulumi/programWork";
 import { resolved } from "../pulumi/resolved";
-import { allSucceed } from "../pulumi/waiting";
 import type { AnyMaster } from "../ssh/anyMaster";
-import { mayConnect } from "../ssh/firstContact";
 import { type Chart, defaultNamespace, installChart } from "./chart";
 import { addonValues } from "./chartValues";
 import { cilium } from "./cilium";
@@ -44,6 +42,8 @@ export interface AddonsArgs {
     checked?: Promise<{ previous: { addons: AddonResource[] } }>;
     /** Tells what the cluster has. Default: nothing. */
     anyMaster?: AnyMaster;
+    /** That of the cluster's run. Default: its own. */
+    work?: ProgramWork;
     kubeconfig: pulumi.Input<string>;
     /** When it is deleted, everything in the cluster is gone, too. */
     wholeCluster: pulumi.Resource;
@@ -75,6 +75,7 @@ export class Addons extends pulumi.ComponentResource {
     private readonly objects = new Map<string, KubernetesObject>();
     private readonly manifests = new Map<string, { manifest: Manifest; objects: KubernetesObject[] }>();
     private readonly charts = new Map<string, { release: Release; namespace: string }>();
+    private readonly work: ProgramWork;
     private readonly kept: Promise<pulumi.Resource[]>;
     private previous?: Promise<AddonResource[]>;
     private ownerships?: Map<string, Ownership>;
@@ -86,10 +87,10 @@ export class Addons extends pulumi.ComponentResource {
         opts: pulumi.ComponentResourceOptions,
     ) {
         super(addonsType, name, {}, opts);
+        this.work = args.work ?? new ProgramWork();
         this.podNetwork = this.network();
         this.installListed();
-        this.kept = this.keepUsed();
-        this.kept.catch(() => {}); // the cluster's outputs report it, but may begin to wait for it later
+        this.kept = this.work.start(this.keepUsed());
         for (const node of args.nodes) {
             this.labels(node);
         }
@@ -180,9 +181,8 @@ export class Addons extends pulumi.ComponentResource {
             const mayBeBlocked = all.length > 0 && !(release && isSame);
             const master = mayBeBlocked && (await this.masterAfter(after));
             if (master) {
-                await freeRelease({ name: chart.name, namespace, isInState: Boolean(release) }, master, this).catch(
-                    throwWithFixedMessage,
-                );
+                const blocked = { name: chart.name, namespace, isInState: Boolean(release) };
+                await this.work.start(freeRelease(blocked, master, this));
             }
         };
         const release = installChart(`${this.name}-${name}`, chart, this.optionsAfter(after), beforeHelm, (digest) =>
@@ -214,7 +214,7 @@ export class Addons extends pulumi.ComponentResource {
             },
             foreign: async (added) => {
                 const master = await this.masterAfter(after);
-                const found = master ? await foreignObjects(added, master, this).catch(throwWithFixedMessage) : [];
+                const found = master ? await this.work.start(foreignObjects(added, master, this)) : [];
                 return pulumi.runtime.isDryRun() ? undefined : found;
             },
         });
@@ -256,14 +256,14 @@ export class Addons extends pulumi.ComponentResource {
     private inState(): Promise<AddonResource[]> {
         this.previous ??= Promise.resolve(this.args.checked).then(async (checked) => {
             const previous = checked?.previous.addons ?? [];
-            await this.checkUninstalls(previous).catch(throwWithFixedMessage);
+            await this.work.start(this.checkUninstalls(previous));
             return previous;
         });
         return this.previous;
     }
 
     private async checkUninstalls(previous: AddonResource[]): Promise<void> {
-        const master = mayConnect() ? this.args.anyMaster : undefined;
+        const master = this.work.mayConnect ? this.args.anyMaster : undefined;
         for (const release of previous.filter(isRelease)) {
             if (this.charts.get(release.name)?.namespace !== release.outputs.namespace) {
                 const others = [...this.objectsByAddon(previous)]
@@ -278,14 +278,13 @@ export class Addons extends pulumi.ComponentResource {
 
     /** Waits for these resources. Undefined if the engine installs nothing after them. */
     private async masterAfter(after: pulumi.Input<pulumi.Resource>[]): Promise<AnyMaster | undefined> {
-        if (!mayConnect()) {
+        if (!this.work.mayConnect) {
             return undefined;
         }
         const { initialized, granted, anyMaster } = this.args;
         const expanded = (await resolved(after)).map((one) => (one instanceof Manifest ? one.resources : [one]));
-        return (await allSucceed([initialized, granted, ...(await Promise.all(expanded)).flat()]))
-            ? anyMaster
-            : undefined;
+        const earlier = [initialized, granted, ...(await Promise.all(expanded)).flat()];
+        return (await this.work.mayFollow(earlier)) ? anyMaster : undefined;
     }
 
     private optionsAfter(resources: pulumi.Input<pulumi.Resource>[]): ManifestOptions {

@@ -9,17 +9,16 @@ import type { HostStep } from "../ssh/hostStep";
  * masters and before the first worker. In an adopted cluster only kubeadm's own upgrade changes them.
  */
 export function updateKubeadmAddons(
-    { cluster, plan, on, after }: ClusterStepArgs,
+    { plan, on, after }: ClusterStepArgs,
     opts: pulumi.CustomResourceOptions,
 ): HostStep[] {
     if (plan.adopted) {
         return [];
     }
-    const digest = shortDigest(addonSettings(plan));
-    const step = on.host.stepOfLiving(
-        `${cluster}-kubeadm-addons`,
-        `follow-addons ${plan.kubernetesVersion} ${digest}`,
-        { ...opts, dependsOn: after },
-    );
-    return [step];
+    const inputs = {
+        args: [plan.kubernetesVersion, shortDigest(addonSettings(plan))],
+        // An adopted cluster gets this step when it becomes managed, and its add-ons may differ then.
+        updatesOnCreate: plan.adoption !== undefined,
+    };
+    return [on.host.register("kubeadm-addons", inputs, { ...opts, dependsOn: after })];
 }

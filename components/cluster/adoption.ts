@@ -38,7 +38,7 @@ export class Adoption extends pulumi.ComponentResource {
         const hosts = adopted.map((master) => new Host(master.name, { cluster, clusterId, access, runner }));
         this.inspected = hosts.map((host, index) =>
             // After the adoption the cluster matches the configuration, so its earlier settings do not matter.
-            host.firstStepOnce("inspect", inspectionFiles(plan, adopted[index], index === 0), { parent: this }),
+            host.register("inspect", { files: inspectionFiles(plan, adopted[index], index === 0) }, { parent: this }),
         );
         this.source = { host: hosts[0], after: this.inspected };
         this.registerOutputs({});

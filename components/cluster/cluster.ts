@@ -1,19 +1,23 @@
 import type { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
 import { type KeptSettings, keptSettings } from "../../config/newClusterDefaults";
-import { Addons, type AddonsArgs } from "../addons/addons";
+import { grantAccess } from "../addons/access";
+import type { Addons } from "../addons/addons";
+import { publishCaBundle } from "../addons/caBundle";
+import { updateKubeadmAddons } from "../addons/kubeadmAddons";
 import { ExternalEtcd } from "../etcd/externalEtcd";
 import { storeSnapshots } from "../etcd/snapshotStore";
-import { warnOfNewHosts } from "../hostReport/newHostWarnings";
+import { stackedQuota } from "../hostFiles/etcdQuota";
+import { type PreparedHost, warnOfNewHosts } from "../hostReport/newHostWarnings";
 import type { LoadBalancer } from "../loadBalancer/loadBalancer";
 import { LoadBalancers } from "../loadBalancer/loadBalancers";
-import { keyedByName } from "../nodes/byName";
-import type { ClusterContext } from "../nodes/clusterContext";
+import { byName, keyedByName } from "../nodes/byName";
+import type { ClusterStepArgs } from "../nodes/clusterContext";
 import { upgradeContainerd } from "../nodes/containerdUpgrade";
 import { JoiningMaster } from "../nodes/joiningMaster";
-import { forgettingFormer } from "../nodes/lostHost";
+import { removeLostNodes, removeRevokedAgain } from "../nodes/lostHost";
 import type { Rollout } from "../nodes/rollout";
-import { Worker } from "../nodes/worker";
+import type { Worker } from "../nodes/worker";
 import type { Ends } from "../pki/certificateWarnings";
 import { lastRecovered } from "../pki/recovered";
 import { silenceClosedChannel } from "../pulumi/closedChannel";
@@ -25,20 +29,37 @@ import { hideFields } from "../pulumi/hideFields";
 import { allowLateHandlers } from "../pulumi/lateRejections";
 import { isMocked, withMockOutputs } from "../pulumi/mocks";
 import { correctSdkFrames } from "../pulumi/sdkFrames";
-import { factsForPlan, type KubeadmClusterArgs, readInputs } from "./clusterInputs";
-import { endRun, recordedOutputs, runningVersion, watchCertificates } from "./clusterOutputs";
-import { type DeletionGuardArgs, guardDeletion } from "./deletionGuard";
+import { AdoptionGuard } from "./checks/adoptionGuard";
+import { checkAgainstState } from "./checks/againstState";
+import { backendsOf } from "./checks/summary";
+import { type ClusterInputs, factsForPlan, type KubeadmClusterArgs, readInputs } from "./clusterInputs";
+import {
+    acceptedRecord,
+    type LastWork,
+    type MasterSteps,
+    recordedOutputs,
+    runningVersion,
+    watchCertificates,
+} from "./clusterOutputs";
+import { encryptAgain } from "./encryptionRollout";
 import { FirstMaster } from "./firstMaster";
 import { knownAddresses, type LateClusterArgs } from "./lateAddresses";
-import { type MaintenanceRoundArgs, maintainHosts } from "./maintenanceRound";
-import { type ControlPlane, joinMasters, joinWorkers } from "./nodeOrder";
+import { installAddons } from "./phases/addons";
+import { beforeDeletes } from "./phases/beforeDeletes";
+import { guardDeletion } from "./phases/deletionGuard";
+import { recordDrains } from "./phases/drains";
+import { checkLocalVolumes } from "./phases/localVolumes";
+import { patchHosts } from "./phases/maintenanceRound";
+import { checkEtcd, joinMasters, stageMasters, updateMasters } from "./phases/masters";
+import { waitForNewNodes } from "./phases/newNodes";
+import { drainLeavingNodes } from "./phases/removal";
+import { createSharedResources, type SharedResources } from "./phases/sharedResources";
+import { snapshotOnNewMaster } from "./phases/snapshot";
+import { changeTaints } from "./phases/taints";
+import { joinWorkers, prepareWorkers, updateWorkers } from "./phases/workers";
 import { reportProgress } from "./progress";
 import type { Recovery } from "./recovery";
-import { createSharedResources } from "./sharedResources";
-import type { CheckedState } from "./stateCheck";
-import { checkState } from "./stateCheck";
-import { backendsOf } from "./summary";
-import { rollOutTaints } from "./taintRollout";
+import { Run } from "./run";
 import { upgradeOrder } from "./upgradeOrder";
 
 // On loading, because a program may fail before it constructs a cluster.
@@ -47,6 +68,94 @@ allowLateHandlers();
 failWithAnyResource();
 
 export type { KubeadmClusterArgs };
+
+type Steps = pulumi.Input<pulumi.Resource>[];
+
+/**
+ * The order of every run. A line waits only for what it is given, and changes only what differs from the last run. The steps are
+ * in components/pulumi/steps.ts.
+ */
+function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pulumi.Resource[]): ClusterParts {
+    const { name, plan, recovery } = inputs;
+    const child = { parent: cluster };
+
+    // Refuse a harmful run. Make the cluster's id and its PKI.
+    const firstMaster = new FirstMaster(name, plan, child);
+    const run = new Run(inputs, cluster, resources, firstMaster, checkAgainstState);
+    const adoptionGuard = new AdoptionGuard(run);
+    const drains = recordDrains(run);
+    const shared = createSharedResources(run, drains.waits, adoptionGuard.beforeSteps());
+
+    // Prepare the hosts, all at once. One master initializes the cluster, once in its life.
+    const masters = plan.masters.map((host) => new JoiningMaster({ ...shared, host }, firstMaster.record, child));
+    const first = firstMaster.backEndOf(masters);
+    const balancers = new LoadBalancers({ ...shared, first, after: shared.inspected }, child);
+    const isExternal = plan.etcd.topology === "external";
+    const etcd = isExternal ? new ExternalEtcd(`${name}-etcd`, { ...shared, masters }, child) : undefined;
+    const etcdReached = checkEtcd(plan, masters, etcd);
+    const initialized = firstMaster.run({ ...shared, masters, after: [...etcdReached, ...balancers.ready] });
+    const [on] = byName(masters); // runs the steps that change the whole cluster
+    const onceAfter = (after: Steps): ClusterStepArgs => ({ ...shared, on, after });
+
+    // Remove lost nodes. Update the running masters, one at a time. Then new ones join, and get requests.
+    const compared = adoptionGuard.beforeChanges(initialized);
+    const lost = removeLostNodes({ ...shared, by: masters[0], after: [initialized] }, child);
+    const forgotten = lost.map((node) => node.forgotten);
+    const staged = stageMasters(shared, masters, [...compared, ...forgotten]);
+    const writable = stackedQuota(plan) ? staged.all : []; // a full etcd gets its higher quota there
+    const granted = grantAccess(onceAfter([initialized, ...compared, ...writable]), child);
+    const updated = updateMasters(masters, initialized, staged, [granted, ...balancers.ready, ...forgotten]);
+    removeRevokedAgain(lost, updated.all);
+    const joined = joinMasters(masters, [initialized, ...forgotten, ...updated.all]);
+    const balanced = balancers.setBackEnds(masters, joined.all);
+    etcd?.publishEndpoints(masters, joined);
+    const members = etcd?.hosts ?? joined.map(({ host }, step) => ({ host, joined: step }));
+    storeSnapshots({ ...shared, members, secretAccessKey: inputs.s3SecretAccessKey }, child);
+    const dnsAndProxy = updateKubeadmAddons(onceAfter([joined.on(on), ...updated.all]), child);
+    publishCaBundle(onceAfter([joined.on(on), ...updated.all]));
+    encryptAgain(onceAfter([...joined.all, ...updated.all]), child);
+
+    // Update the running workers in batches, while new ones join. Then the taints and the add-ons follow.
+    const workers = prepareWorkers(shared, onceAfter([granted]), child);
+    updateWorkers(plan, workers, initialized, [granted, ...balancers.ready, ...updated.all, ...dnsAndProxy]);
+    const allJoined = joinWorkers(workers, [initialized, ...forgotten, ...updated.all, granted]).and(joined);
+    if (plan.adopted && plan.upgradesContainerd) {
+        const adopted = masters.filter(({ config }) => config.adopt);
+        upgradeContainerd(adopted, workers, [...allJoined.all, ...balanced]);
+    }
+    const tainted = changeTaints(run, run.resourcesSoFar());
+    const addons = installAddons(run, shared, { initialized, granted, updated, allJoined });
+
+    // Each of these waits for all steps and add-ons above it.
+    const allAbove = (): Steps => [...run.resourcesSoFar(), ...addons.podNetwork, ...addons.listed];
+    const hosts = [...masters, ...workers, ...balancers.all, ...(etcd?.members ?? [])];
+    patchHosts(run, shared, hosts, allAbove());
+    recovery?.record(cluster, allAbove());
+    guardDeletion(onceAfter(allAbove()), shared.wholeCluster, child);
+    const everything = [run.resourcesSoFar(), tainted, addons.objectResources()];
+    const finished = beforeDeletes(run, drains, everything, async (previous) => {
+        await waitForNewNodes(run, previous);
+        const volumes = await checkLocalVolumes(run, previous);
+        await drainLeavingNodes(run, previous, drains, volumes);
+        await snapshotOnNewMaster(run, previous);
+    });
+    // Then Pulumi deletes the steps of the hosts that leave, in the opposite order: so a node leaves before its load balancer.
+
+    const components = { masters, workers, balancers, etcd, addons, hosts };
+    return { run, shared, ...components, updated, joined, allJoined, tainted, finished };
+}
+
+/** What the component's properties and outputs come from. */
+interface ClusterParts extends MasterSteps, LastWork {
+    run: Run;
+    shared: SharedResources;
+    workers: Worker[];
+    balancers: LoadBalancers;
+    etcd?: ExternalEtcd;
+    addons: Addons;
+    hosts: PreparedHost[];
+    allJoined: Rollout<JoiningMaster | Worker>;
+}
 
 /**
  * A highly available kubeadm cluster on hosts that are reached over SSH. The cluster consists of the configured hosts:
@@ -105,76 +214,42 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         const inputs = readInputs(name, args);
         const resources: pulumi.Resource[] = [];
         super(clusterType, name, factsForPlan(inputs), withTransformations(opts, resources, inputs.recovery));
-        const { plan } = inputs;
-        const child = { parent: this };
         for (const warning of inputs.warnings) {
             pulumi.log.warn(warning, this);
         }
-
-        // The cluster's id and its PKI.
-        const firstMaster = new FirstMaster(name, plan, child);
-        const checked = checkState(this, { ...inputs, firstMaster, resources });
-        const { kubeconfig, adoption, guard, ...context } = createSharedResources(inputs, firstMaster, checked, this);
-        const masters = plan.masters.map((host) => new JoiningMaster({ ...context, host }, firstMaster.record, child));
-
-        // The load balancers, and an external etcd.
-        const first = firstMaster.backEndOf(masters);
-        const loadBalancers = new LoadBalancers({ ...context, first, after: adoption?.inspected }, child);
-        const isExternal = plan.etcd.topology === "external";
-        const etcd = isExternal ? new ExternalEtcd(`${name}-etcd`, { ...context, masters }, child) : undefined;
-        const etcdClients = plan.etcd.topology === "stacked" ? [] : masters;
-        const etcdReached = etcdClients.map((master) => master.checkEtcd(etcd?.ready ?? []));
-
-        // The first master initializes the cluster, once in its life. The others join it.
-        const initialized = firstMaster.run({ ...context, masters, after: [...etcdReached, ...loadBalancers.ready] });
-        const compared = guard.beforeChanges(initialized);
-        const controlPlane = joinMasters({ ...context, masters, initialized, compared, loadBalancers }, child);
-        const balanced = loadBalancers.setBackEnds(masters, controlPlane.joined.all);
-        etcd?.publishEndpoints(masters, controlPlane.joined);
-        const members = etcd?.hosts ?? controlPlane.joined.map(({ host }, joined) => ({ host, joined }));
-        storeSnapshots({ ...context, members, secretAccessKey: inputs.s3SecretAccessKey }, child);
-
-        // The workers.
-        const byMaster = { ...context, on: controlPlane.on, after: [controlPlane.granted] };
-        const workers = plan.workers.map(
-            (host) => new Worker({ ...context, host, forgetFormer: forgettingFormer(host.name, byMaster) }, child),
-        );
-        const joined = joinWorkers(workers, controlPlane, plan).and(controlPlane.joined);
-        if (plan.adopted && plan.upgradesContainerd) {
-            const adopted = masters.filter(({ config }) => config.adopt);
-            upgradeContainerd(adopted, workers, [...joined.all, ...balanced]);
-        }
-        const nodeSteps = [...resources];
-        const tainted = checked.then(({ previous }) => rollOutTaints(context, previous, nodeSteps, this));
-
-        // The add-ons.
-        const addons = { ...inputs, ...context, kubeconfig, checked, ...stepsBeforeAddons(controlPlane, joined) };
-        this.addons = new Addons(`${name}-addons`, addons, child);
-
-        const components = [...masters, ...workers, ...loadBalancers.all, ...(etcd?.members ?? [])];
-        const counted = { prepared: joined.map(({ prepared }) => prepared), joined: joined.all };
-        reportProgress(this, name, counted, inputs.runnerName === "plugin" ? undefined : async () => []);
-        warnOfNewHosts(components, plan, checked);
-        this.finish({ ...inputs, ...context, checked, components, on: controlPlane.on.host }, resources);
-        const all = Promise.all([[...resources], tainted, this.addons.objectResources()]).then((lists) => lists.flat());
-        all.catch(() => {}); // the outputs report it, but may begin to wait for it later
-        const { accepted, settled } = endRun({ ...context, resources: all }, controlPlane, checked, this, tainted);
+        const parts = startRun(inputs, this, resources);
+        const { run, shared, masters, workers, balancers, etcd, allJoined } = parts;
+        const { plan, firstMaster } = run;
+        const counted = { prepared: allJoined.map(({ prepared }) => prepared), joined: allJoined.all };
+        reportProgress(this, name, counted, inputs.runner.unreached);
+        warnOfNewHosts(parts.hosts, plan, run.checked);
 
         this.firstMaster = firstMaster;
         this.masters = keyedByName(masters);
         this.workers = keyedByName(workers);
-        this.loadBalancers = keyedByName(loadBalancers.all);
+        this.loadBalancers = keyedByName(balancers.all);
         this.externalEtcd = etcd;
-        [firstMaster, ...masters, ...workers, ...loadBalancers.all, ...(etcd ? [etcd] : [])].forEach(hideFields);
+        this.addons = parts.addons;
+        [firstMaster, ...masters, ...workers, ...balancers.all, ...(etcd ? [etcd] : [])].forEach(hideFields);
+
+        const accepted = acceptedRecord(run, parts);
         this.endpoint = plan.endpoint;
         this.backends = backendsOf(plan);
-        this.kubeconfig = kubeconfig;
-        this.oidcKubeconfig = context.pki.oidcKubeconfig();
-        this.certificatesEnd = watchCertificates(context, controlPlane, etcd, this);
-        this.kubernetesVersion = runningVersion(controlPlane, plan, settled);
+        this.kubeconfig = shared.kubeconfig;
+        this.oidcKubeconfig = shared.pki.oidcKubeconfig();
+        this.certificatesEnd = watchCertificates(shared, parts, etcd, this);
+        this.kubernetesVersion = runningVersion(
+            parts,
+            plan,
+            accepted.apply(() => parts.finished),
+        );
         this.upgradeOrder = upgradeOrder(plan);
         this.kept = keptSettings(plan);
-        this.registerOutputs({ endpoint: plan.endpoint, kubeconfig, ...recordedOutputs(inputs, accepted) });
+        this.registerOutputs({
+            endpoint: plan.endpoint,
+            kubeconfig: this.kubeconfig,
+            ...recordedOutputs(run, accepted),
+        });
     }
 
     /**
@@ -184,41 +259,6 @@ export class KubeadmCluster extends pulumi.ComponentResource {
     get provider(): Provider {
         return this.addons.provider;
     }
-
-    /** Registers what waits for all other resources: patches, the end of a recovery, and the guard against deletion. */
-    private finish({ checked, recovery, ...args }: FinishArgs, resources: pulumi.Resource[]): void {
-        const { maintenance, protect } = args.plan;
-        const allSoFar = (): pulumi.Input<pulumi.Resource>[] => [
-            ...resources,
-            ...this.addons.podNetwork,
-            ...this.addons.listed,
-        ];
-        if (maintenance) {
-            const recovered = recovery?.isPending ? recovery.facts.rounds : undefined;
-            const progress = checked.then(({ previous: { reports } }) => ({ reports, recovered }));
-            maintainHosts({ ...args, maintenance, progress, after: allSoFar() }, this);
-        }
-        recovery?.record(this, allSoFar());
-        guardDeletion({ ...args, resources: allSoFar(), protect }, { parent: this });
-    }
-}
-
-interface FinishArgs extends ClusterContext, Pick<MaintenanceRoundArgs, "components">, Pick<DeletionGuardArgs, "on"> {
-    checked: Promise<CheckedState>;
-    recovery?: Recovery;
-}
-
-function stepsBeforeAddons(
-    { initialized, granted, masters, reconciled }: ControlPlane,
-    joins: Rollout<Worker | JoiningMaster>,
-): Omit<AddonsArgs, "plan" | "kubeconfig" | "wholeCluster"> {
-    return {
-        initialized,
-        granted,
-        prepared: masters.map(({ prepared }) => prepared),
-        reconciled: reconciled.all,
-        nodes: joins.map(({ config }, joined) => ({ ...config, joined })),
-    };
 }
 
 function withTransformations(

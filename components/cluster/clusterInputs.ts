@@ -17,7 +17,7 @@ import { unknownText } from "../ssh/projectFiles";
 import { SshAccess } from "../ssh/sshAccess";
 import type { AppliedConfig } from "./clusterRecord";
 import { Recovery } from "./recovery";
-import { chooseRunner, commandRunnerWarnings, type RunnerName } from "./runnerChoice";
+import { chooseRunner, type Runner } from "./runnerChoice";
 
 export interface KubeadmClusterArgs extends ClusterConfig, SshSecrets {
     /** Key of the client certificate for a user-provided etcd (`etcd.topology: existing`), a secret: PEM. */
@@ -39,7 +39,7 @@ export interface ClusterInputs extends Pick<KubeadmClusterArgs, "unknown" | "etc
     name: string;
     plan: ClusterPlan;
     applied: AppliedConfig;
-    runnerName: RunnerName;
+    runner: Runner;
     access: SshAccess;
     /** Resources that each host comes from, by its name. */
     sources: Map<string, pulumi.Resource[]>;
@@ -71,16 +71,15 @@ export function readInputs(name: string, args: KubeadmClusterArgs): ClusterInput
     recovery?.refuseNewEtcdMembers(plan);
     requireEtcdClientKey(plan, etcdClientKey);
     requireSecretAccessKey(plan, s3SecretAccessKey);
-    const runnerName = chooseRunner(plan);
+    const runner = chooseRunner(plan);
     const secrets = { sshPrivateKey, sshPrivateKeyPassword, sudoPassword, sudoPasswords };
-    const access = new SshAccess(plan, secrets, machines, runnerName);
+    const access = new SshAccess(plan, secrets, machines, runner.name);
     const applied: AppliedConfig = { config, masterCount, secrets: [...rememberedSecrets()] };
-    const ofRunner = runnerName === "command" ? commandRunnerWarnings(plan, process.env.SSH_AUTH_SOCK) : [];
     return {
         name,
         plan,
         applied,
-        runnerName,
+        runner,
         access,
         sources: new Map(Object.entries(machines ?? {})),
         unknown,
@@ -90,6 +89,6 @@ export function readInputs(name: string, args: KubeadmClusterArgs): ClusterInput
         manifest: networkManifest(plan, name),
         manifests: addonManifests(plan, name),
         values: addonValues(plan, name),
-        warnings: [...plan.warnings, ...ofRunner],
+        warnings: [...plan.warnings, ...runner.warnings],
     };
 }

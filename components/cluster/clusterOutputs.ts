@@ -4,28 +4,32 @@ import { newest } from "../../config/upgradePolicy";
 import type { ExternalEtcd } from "../etcd/externalEtcd";
 import { maintainedVersion } from "../hostFiles/maintainCommand";
 import type { ClusterContext } from "../nodes/clusterContext";
-import { certificatesEnd } from "../nodes/joiningMaster";
+import { certificatesEnd, type JoiningMaster } from "../nodes/joiningMaster";
+import type { Rollout } from "../nodes/rollout";
 import { certificateWarnings, type Ends, lastingCertificateWarnings } from "../pki/certificateWarnings";
 import { requireNoFailure } from "../pulumi/failedResources";
-import { throwWithFixedMessage } from "../pulumi/fixedMessage";
 import { secretIfAny } from "../pulumi/keepSecret";
-import { beforeLeaving, type LeavingArgs } from "./beforeLeaving";
-import type { ClusterInputs } from "./clusterInputs";
 import type { ClusterRecord } from "./clusterRecord";
-import type { ControlPlane } from "./nodeOrder";
 import { leavingNodes } from "./previousCluster";
-import type { CheckedState } from "./stateCheck";
+import type { Run } from "./run";
+
+/** The masters, and their last steps. */
+export interface MasterSteps {
+    masters: JoiningMaster[];
+    joined: Rollout<JoiningMaster>;
+    updated: Rollout<JoiningMaster>;
+}
 
 /** Returns the earliest expiry of the certificates on each master and etcd member, and warns of those that expire soon. */
 export function watchCertificates(
     { plan: { certificates, adopted }, pki }: ClusterContext,
-    { masters, joined, reconciled }: ControlPlane,
+    { masters, joined, updated }: MasterSteps,
     etcd: ExternalEtcd | undefined,
     cluster: pulumi.Resource,
 ): pulumi.Output<Ends> {
     const masterEnds = pulumi.output(
         Object.fromEntries(
-            masters.map((master) => [master.config.name, certificatesEnd(joined.on(master), reconciled.on(master))]),
+            masters.map((master) => [master.config.name, certificatesEnd(joined.on(master), updated.on(master))]),
         ),
     );
     const warn = (warning: string) => pulumi.log.warn(warning, cluster);
@@ -40,49 +44,45 @@ export function watchCertificates(
 
 /** The newest version of Kubernetes on the masters. A program in another language fails only through such an output. */
 export function runningVersion(
-    { reconciled }: ControlPlane,
+    { updated }: MasterSteps,
     plan: ClusterPlan,
     settled: pulumi.Output<unknown>,
 ): pulumi.Output<string> {
     return pulumi
-        .all([pulumi.all(reconciled.all.map(({ update }) => update)), settled])
+        .all([pulumi.all(updated.all.map(({ update }) => update)), settled])
         .apply(
             ([commands]) => newest(commands.flatMap((one) => maintainedVersion(one) ?? [])) ?? plan.kubernetesVersion,
         );
 }
 
-export interface RunEnd {
-    /**
-     * Known once the masters have joined, taints are changed, and nodes may leave. Settings that the masters have refused must not become the ones that
-     * later runs insist on, and the run after a failure must still see which nodes are new.
-     */
-    accepted: pulumi.Output<ClusterRecord>;
-    /** Known when the program waits for nothing more. */
-    settled: pulumi.Output<void>;
+/** The work that the program does itself. */
+export interface LastWork {
+    tainted: Promise<unknown>;
+    /** When it ends, Pulumi deletes the resources of the hosts that leave. */
+    finished: Promise<void>;
 }
 
-export function endRun(
-    args: LeavingArgs,
-    { joined }: ControlPlane,
-    checked: Promise<CheckedState>,
-    cluster: pulumi.Resource,
-    tainted: Promise<unknown>,
-): RunEnd {
-    const settled = checked.then(({ previous }) => beforeLeaving(args, previous, cluster)).catch(throwWithFixedMessage);
-    settled.catch(() => {}); // the outputs report it, but may begin to wait for it later
-    const accepted = pulumi.all(joined.all.map(({ urn }) => urn)).apply(async () => {
-        const { previous, record } = await checked;
+/**
+ * The record for the next run. It is known once the masters have joined, taints are changed, and nodes may leave. Settings that the
+ * masters have refused must not become the ones that later runs insist on, and the run after a failure must still see which nodes
+ * are new.
+ */
+export function acceptedRecord(
+    { plan, checked }: Run,
+    { joined, tainted, finished }: MasterSteps & LastWork,
+): pulumi.Output<ClusterRecord> {
+    return pulumi.all(joined.all.map(({ urn }) => urn)).apply(async () => {
+        const { previous, nextRecord } = await checked;
         await tainted;
         requireNoFailure();
-        if (leavingNodes(args.plan, previous).length > 0) {
-            await settled;
+        if (leavingNodes(plan, previous).length > 0) {
+            await finished;
         }
-        return record;
+        return nextRecord;
     });
-    return { accepted, settled: accepted.apply(() => settled) };
 }
 
 /** What later runs and the commands read. */
-export function recordedOutputs({ applied }: ClusterInputs, accepted: pulumi.Output<ClusterRecord>): pulumi.Inputs {
-    return { record: secretIfAny(accepted), applied: pulumi.secret(accepted.apply(() => applied)) };
+export function recordedOutputs({ inputs }: Run, accepted: pulumi.Output<ClusterRecord>): pulumi.Inputs {
+    return { record: secretIfAny(accepted), applied: pulumi.secret(accepted.apply(() => inputs.applied)) };
 }

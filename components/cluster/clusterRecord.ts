@@ -1,15 +1,7 @@
-import { createHash } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
-import { unknownValue } from "@pulumi/pulumi/runtime/rpc";
-import type { ClusterPlan } from "../../config/clusterPlan";
 import type { ClusterConfig } from "../../config/schema/cluster";
-import { changeMistakes, changeWarnings, type SettingsRecord, settingsRecord } from "../../config/settingChanges";
-import { ConfigError } from "../../config/validation/configError";
+import type { SettingsRecord } from "../../config/settingChanges";
 import type { Secret } from "../../config/validation/secrets";
-import { irreplaceableOutput } from "../pulumi/irreplaceable";
-import type { ResourceOutputs } from "../pulumi/lastOutputs";
-import { nameInUrn } from "../pulumi/nameInUrn";
-import { resolved } from "../pulumi/resolved";
 
 /** Raise it if earlier code would harm a cluster whose state this code has written. */
 export const stateFormat = 2;
@@ -29,80 +21,13 @@ export interface AppliedConfig {
     secrets: Secret[];
 }
 
-interface Fingerprint {
-    name: string;
-    former?: string;
-    /** Undefined in the preview of a new resource. */
-    present?: string;
-}
-
-/**
- * Compares this run with the state, and returns the new record.
- * @param resources of the cluster; they are read after its constructor has returned
- * @throws RunError if a newer version has written the state, or if a CA, a key or the cluster id would change
- */
-export async function checkedRecord(
-    cluster: pulumi.Resource,
-    resources: pulumi.Resource[],
-    plan: ClusterPlan,
-    state: ResourceOutputs,
-): Promise<ClusterRecord> {
-    const record = state[await resolved(cluster.urn)]?.outputs?.record as ClusterRecord | undefined;
+/** Reads the record from the outputs that the state has of a cluster. @throws RunError if a newer version has written it */
+export function recordIn(outputs: Record<string, unknown> | undefined): ClusterRecord | undefined {
+    const record = outputs?.record as ClusterRecord | undefined;
     if (record && record.format > stateFormat) {
         throw new pulumi.RunError(
             `A newer version of kubeadm-ha has written this stack's state (format ${record.format}; this version knows ${stateFormat}). No host was changed. Use that version, or a later one.`,
         );
     }
-    if (record?.settings) {
-        compareSettings(record.settings, plan, cluster);
-    }
-    const all = await Promise.all(
-        resources.filter(irreplaceableOutput).map((one) => fingerprintOf(one, state, record)),
-    );
-    refuseReplaced(all.filter(({ former, present }) => former !== undefined && former !== present));
-    // A saved plan must have each name that the run records.
-    const ofNew = pulumi.runtime.isDryRun() ? unknownValue : undefined;
-    const entries = all.flatMap(({ name, present = ofNew }) => (present ? [[name, present]] : []));
-    return { format: stateFormat, fingerprints: Object.fromEntries(entries), settings: settingsRecord(plan) };
-}
-
-function compareSettings(previous: SettingsRecord, plan: ClusterPlan, cluster: pulumi.Resource): void {
-    const mistakes = changeMistakes(previous, plan);
-    if (mistakes.length > 0) {
-        throw new ConfigError(mistakes);
-    }
-    for (const warning of changeWarnings(previous, plan)) {
-        pulumi.log.warn(warning, cluster);
-    }
-}
-
-async function fingerprintOf(
-    resource: pulumi.Resource,
-    state: ResourceOutputs,
-    record: ClusterRecord | undefined,
-): Promise<Fingerprint> {
-    const property = irreplaceableOutput(resource) as string;
-    const outputs = resource as unknown as Record<string, pulumi.Output<string>>;
-    const [urn, id, value] = await Promise.all([outputs.urn, outputs.id, outputs[property]].map(resolved));
-    const name = nameInUrn(urn);
-    // States before version 0.3.0 have no record.
-    const former = record?.fingerprints[name] ?? digestOf(state[urn]?.outputs?.[property]);
-    // The preview of an update knows the resource's id, but may not know its outputs.
-    return { name, former, present: digestOf(value) ?? (id ? former : undefined) };
-}
-
-function digestOf(value: unknown): string | undefined {
-    return typeof value === "string" ? createHash("sha256").update(value).digest("hex").slice(0, 32) : undefined;
-}
-
-function refuseReplaced(replaced: Fingerprint[]): void {
-    if (replaced.length > 0) {
-        throw new pulumi.RunError(
-            [
-                `The cluster cannot work with a new ${replaced.map(({ name }) => name).join(", ")}: its hosts and data need the present one. No host was changed.`,
-                "Run 'pulumi up' without --replace, after 'pulumi state untaint' if the resource is tainted.",
-                "If this message stays, the state has lost the value: restore an earlier state with 'pulumi stack import' (docs/deletion.md), or finish 'pulumi destroy'. Without an earlier state, see docs/lost-state.md.",
-            ].join("\n"),
-        );
-    }
+    return record;
 }

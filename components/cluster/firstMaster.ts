@@ -7,7 +7,7 @@ import type { DeliveredFile } from "../hostFiles/delivery";
 import { encryptionFile } from "../hostFiles/encryptionConfiguration";
 import { initPeers } from "../hostFiles/initPeers";
 import { initConfiguration } from "../hostFiles/kubeadmConfiguration";
-import { withGeneration } from "../hostFiles/maintenanceSettings";
+import { joinArguments } from "../hostFiles/maintenanceSettings";
 import type { BackEnd } from "../hostFiles/nginxConfiguration";
 import { InitHost } from "../nodes/initHost";
 import type { JoiningMaster } from "../nodes/joiningMaster";
@@ -16,6 +16,7 @@ import type { Pki } from "../pki/pki";
 import { foundingType } from "../pulumi/clusterTypes";
 import { requireCluster } from "../pulumi/innerComponent";
 import { irreplaceable } from "../pulumi/irreplaceable";
+import type { StepInputs } from "../ssh/host";
 import type { HostStep } from "../ssh/hostStep";
 
 export interface InitArgs {
@@ -41,7 +42,7 @@ export class FirstMaster extends pulumi.ComponentResource {
 
     /** @param cluster name of the cluster, with which the names of all resources begin */
     constructor(
-        private readonly cluster: string,
+        cluster: string,
         private readonly plan: ClusterPlan,
         opts: pulumi.ComponentResourceOptions,
     ) {
@@ -83,7 +84,7 @@ export class FirstMaster extends pulumi.ComponentResource {
      * @returns the step that all later steps depend on
      */
     run({ masters, pki, encryption, after }: InitArgs): HostStep {
-        const { cluster, plan, initHost } = this;
+        const { plan, initHost } = this;
         const files = (on: JoiningMaster) =>
             pulumi.secret(
                 pulumi
@@ -99,9 +100,8 @@ export class FirstMaster extends pulumi.ComponentResource {
                         ...more,
                     ]),
             );
-        const step = withGeneration(plan.adopted ? "adopt" : "found", plan);
-        // Both steps share one resource name, so that no later configuration initializes a cluster that exists.
-        return initHost.stepOnce(`${cluster}-first-master-found`, step, masters, files, {
+        const inputs = (on: JoiningMaster): StepInputs => ({ args: joinArguments(plan), files: files(on) });
+        return initHost.stepOnce(plan.adopted ? "adopt" : "first-master-found", masters, inputs, {
             parent: this,
             dependsOn: [...masters.map(({ prepared }) => prepared), ...after],
         });

@@ -7,7 +7,7 @@ import { secretSettings } from "../../config/schema/stack";
 import { ConfigError } from "../../config/validation/configError";
 import { notKnown } from "../machines/machineRecord";
 import { failWithAnyResource, requireNoFailure } from "../pulumi/failedResources";
-import type { KubeadmClusterArgs } from "./cluster";
+import type { KubeadmClusterArgs } from "./clusterInputs";
 
 /** Settings that may be Outputs of resources in the same program, such as machines. */
 type Address = "host" | "nodeIp" | "hostKey" | "endpoint" | "address" | "instance" | "providerId";

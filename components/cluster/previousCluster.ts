@@ -1,5 +1,6 @@
 import { unwrapRpcSecret } from "@pulumi/pulumi/runtime/rpc";
 import type { ClusterPlan } from "../../config/clusterPlan";
+import type { NodeConfig } from "../../config/schema/cluster";
 import { hostAndPortOf } from "../../config/schema/formats";
 import type { Taint } from "../../config/schema/pool";
 import type { NetworkPart } from "../addons/networkChange";
@@ -12,7 +13,8 @@ import { addonsType, adoptionType, clusterType, loadBalancerType } from "../pulu
 import type { ResourceOutputs } from "../pulumi/lastOutputs";
 import { etcdMemberType, masterType } from "../pulumi/nodeTypes";
 import { stashType, stepTypes } from "../pulumi/pluginTypes";
-import type { Kind } from "../pulumi/resourceNames";
+import { type Kind, kinds } from "../pulumi/resourceNames";
+import { type ClusterStepName, storedArguments } from "../pulumi/steps";
 import { parseUrn, type Urn } from "../pulumi/urn";
 import type { Connection } from "../ssh/connection";
 import type { AppliedConfig } from "./clusterRecord";
@@ -94,7 +96,9 @@ export function previousCluster(state: ResourceOutputs, cluster: string, id?: st
     const stashed = (name: string): unknown =>
         resources.find((one) => one.type === stashType && one.name === name)?.outputs.input;
     const taints = stashed("taints") as TaintRecord | undefined;
-    const isInitialized = steps.some(({ name }) => name === "first-master-found");
+    const stepOf = (step: ClusterStepName): Resource | undefined => steps.find(({ name }) => name === step);
+    const isInitialized = stepOf("first-master-found") !== undefined;
+    const [encryptionPhase = ""] = storedArguments("encryption", String(stepOf("encryption")?.outputs.update));
     return {
         ...hostsOf(steps),
         isInitialized,
@@ -103,7 +107,7 @@ export function previousCluster(state: ResourceOutputs, cluster: string, id?: st
         isAdopted: resources.some(({ type }) => type === adoptionType),
         isManaged: stashed("managed") === true,
         broughtKeys: stashed("brought-encryption-keys") as BroughtKeys | undefined,
-        isDecrypted: steps.some(({ outputs }) => / encrypt-again \d+-decrypt /.test(String(outputs.update))),
+        isDecrypted: encryptionPhase.endsWith("-decrypt"),
         endpoint: outputs.endpoint as string | undefined,
         applied: outputs.applied as AppliedConfig | undefined,
         machines: machinesOf(resources),
@@ -127,6 +131,18 @@ export function joinedMasters({ hosts, joined }: PreviousCluster): PreviousHost[
     return [...hosts.values()].filter(({ name, role }) => role === "master" && joined.has(name));
 }
 
+/** The names of the nodes that join in this run, and of those that have joined in a run that did not get to its end. */
+export function addedNodes(plan: ClusterPlan, { applied, joined }: PreviousCluster): string[] {
+    const former = applied && [
+        ...applied.config.masters.slice(0, applied.masterCount),
+        ...(applied.config.workers ?? []),
+    ];
+    const listed = former?.map(({ name }) => name);
+    return [...plan.masters, ...plan.workers]
+        .map(({ name }) => name)
+        .filter((name) => !joined.has(name) || (listed && !listed.includes(name)));
+}
+
 /** The hosts that have joined or are load balancers, and are no longer in the configuration. */
 export function leavingHosts(plan: ClusterPlan, { hosts, joined }: PreviousCluster): PreviousHost[] {
     const { masters, workers, etcdHosts, loadBalancers, lost, lostLoadBalancers } = plan;
@@ -143,13 +159,24 @@ export function leavingNodes(plan: ClusterPlan, previous: PreviousCluster): Prev
     return leavingHosts(plan, previous).filter(({ role }) => role === "master" || role === "worker");
 }
 
+/** The nodes that have joined, and have another version of Kubernetes than the configured one. */
+export function outdatedNodes(
+    { kubernetesVersion: version, masters, workers }: ClusterPlan,
+    { hosts, joined }: PreviousCluster,
+): NodeConfig[] {
+    return [...masters, ...workers].filter(
+        ({ name }) => joined.has(name) && (hosts.get(name)?.kubernetesVersion ?? version) !== version,
+    );
+}
+
 /** Finds the hosts by their first steps. A later one can be mistaken: "w2-check-join" is no join of "w2-check". */
 function hostsOf(steps: Resource[]): Pick<PreviousCluster, "hosts" | "joined"> {
     const byName = new Map(steps.map((step) => [step.name, step]));
     const stepOf = (host: string, kind: Kind): Resource | undefined => byName.get(`${host}-${kind}`);
+    const firstStep = new RegExp(`^(.+)-(${kinds.first.join("|")})$`);
     const hosts = new Map<string, PreviousHost>();
     for (const step of steps) {
-        const name = /^(.+)-(host|prepare|install-load-balancer)$/.exec(step.name)?.[1];
+        const name = firstStep.exec(step.name)?.[1];
         if (name) {
             const role = roles[step.types[step.types.length - 2]] ?? "worker";
             // The plugin keeps a connection only with a delete, which an etcd host's first step does not have.
@@ -163,7 +190,7 @@ function hostsOf(steps: Resource[]): Pick<PreviousCluster, "hosts" | "joined"> {
             });
         }
     }
-    const joined = [...hosts.keys()].filter((name) => stepOf(name, "join") ?? stepOf(name, "join-etcd"));
+    const joined = [...hosts.keys()].filter((name) => kinds.joins.some((kind) => stepOf(name, kind)));
     return { hosts, joined: new Set(joined) };
 }
 

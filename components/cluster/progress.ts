@@ -51,7 +51,7 @@ export function reportProgress(cluster: pulumi.Resource, name: string, counted: 
     }
 }
 
-async function askPlugin(): Promise<string[]> {
+export async function askPlugin(): Promise<string[]> {
     const answer = await pulumi.runtime.invoke(unreachedFunction, {});
     return answer.steps;
 }

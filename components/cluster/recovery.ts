@@ -2,11 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { type KubernetesObject, nameOf } from "../addons/manifest";
 import { RecoveredKeys } from "../pki/recovered";
-import type { StepRunner } from "../ssh/stepRunner";
 import type { PreviousCluster } from "./previousCluster";
-
-/** Steps that change only what exists, and so do not run when their resources are created. */
-const followsSettings = /\/step (stage|maintain|follow-addons) /;
 
 /**
  * A cluster that `recover --state` has taken into this stack. Its first `pulumi up` creates all resources: the steps find
@@ -29,11 +25,6 @@ export class Recovery extends RecoveredKeys {
         const { virtualIp } = plan;
         const routerId = virtualIp?.routerId ?? this.facts.routerId;
         return virtualIp && routerId ? { ...plan, virtualIp: { ...virtualIp, routerId } } : plan;
-    }
-
-    /** Otherwise, settings that the lost stack had not applied yet, or the rest of an upgrade, would count as done. */
-    catchingUp(runner: StepRunner): StepRunner {
-        return runningOnCreate(runner, followsSettings);
     }
 
     /**
@@ -61,12 +52,4 @@ export class Recovery extends RecoveredKeys {
         new pulumi.Stash(this.names.facts, { input: this.facts }, { parent: cluster });
         new pulumi.Stash(this.names.done, { input: true }, { parent: cluster, dependsOn: resources });
     }
-}
-
-/** Returns a runner with which these steps also run when their resources are created. */
-export function runningOnCreate(runner: StepRunner, steps: RegExp): StepRunner {
-    return (name, step, opts) => {
-        const follows = typeof step.update === "string" && steps.test(step.update);
-        return runner(name, follows ? { ...step, create: step.update } : step, opts);
-    };
 }

@@ -6,17 +6,18 @@ import { type DeliveredFile, listFile } from "../hostFiles/delivery";
 import { etcdKubeletConfiguration, etcdMemberConfiguration } from "../hostFiles/etcdConfiguration";
 import { lostMembers, memberEndpoint } from "../hostFiles/etcdEndpoints";
 import { etcdMemberSettings, proxySettings } from "../hostFiles/hostSettings";
-import { withGeneration } from "../hostFiles/maintenanceSettings";
+import { joinArguments } from "../hostFiles/maintenanceSettings";
 import { packagesDigest } from "../hostFiles/packagesDigest";
 import { registryCasDigest } from "../hostFiles/registryCas";
 import { shortDigest } from "../hostFiles/shortDigest";
 import { byName } from "../nodes/byName";
-import type { ClusterContext } from "../nodes/clusterContext";
+import { type ClusterContext, clusterHost } from "../nodes/clusterContext";
+import { checkStillJoined } from "../nodes/joinChecks";
 import { endOf } from "../pki/certificateEnd";
 import { IssuedCertificate, type IssuedCertificateArgs } from "../pki/issuedCertificate";
 import type { CaPair } from "../pki/pkiSource";
 import { etcdMemberType } from "../pulumi/nodeTypes";
-import { Host } from "../ssh/host";
+import type { Host } from "../ssh/host";
 import type { HostStep } from "../ssh/hostStep";
 
 export interface EtcdMemberArgs extends ClusterContext {
@@ -45,23 +46,19 @@ export class EtcdMember extends pulumi.ComponentResource {
         opts: pulumi.ComponentResourceOptions,
     ) {
         super(etcdMemberType, `${args.cluster}-${args.host.name}`, {}, opts);
-        const { cluster, clusterId, plan, host, access, runner, pki, repairs } = args;
-        const rebuilds = args.machines?.get(host.name)?.record(this);
-        this.host = new Host(host.name, { cluster, clusterId, access, runner, repairs: repairs[host.name], rebuilds });
+        const { plan, host, pki, machines } = args;
+        this.host = clusterHost(args, host.name, { rebuilds: machines?.get(host.name)?.record(this) });
         this.config = host;
         this.endpoint = memberEndpoint(host);
-        this.prepared = this.host.firstStep(
-            "prepare",
-            pulumi
-                .all([pki.clusterFile, initRecord])
-                .apply(([clusterFile, record]) => [
-                    clusterFile,
-                    etcdMemberSettings(host, plan),
-                    this.containerdFile,
-                    record,
-                ]),
-            { parent: this },
-        );
+        const files = pulumi
+            .all([pki.clusterFile, initRecord])
+            .apply(([clusterFile, record]) => [
+                clusterFile,
+                etcdMemberSettings(host, plan),
+                this.containerdFile,
+                record,
+            ]);
+        this.prepared = this.host.register("prepare", { files }, { parent: this });
         this.certificates = this.certificateFiles(pki.etcdCa as CaPair);
         const ends = (files: DeliveredFile[]) =>
             files.filter(({ path }) => path.endsWith(".crt")).map(({ content }) => endOf(content));
@@ -89,10 +86,11 @@ export class EtcdMember extends pulumi.ComponentResource {
                 configuration("packages", [plan.kubernetesVersion, ...packagesDigest(plan)].join(" ")),
                 registryCasDigest(plan),
             ]);
-        return this.host.step("maintain-etcd", pulumi.secret(files), {
-            parent: this,
-            dependsOn: [this.prepared, ...after],
-        });
+        return this.host.register(
+            "maintain-etcd",
+            { files: pulumi.secret(files) },
+            { parent: this, dependsOn: [this.prepared, ...after] },
+        );
     }
 
     /**
@@ -105,18 +103,13 @@ export class EtcdMember extends pulumi.ComponentResource {
         const endpoints = others.map(({ endpoint }) => endpoint);
         // It stays until the host has joined, for the case that it has to leave before that.
         const file = { ...listFile("etcd-peers", endpoints), path: "/var/lib/kubeadm-ha/etcd-peers" };
-        const { host, pki } = this.args;
-        const files = pki.clusterFile.apply((clusterFile) => [clusterFile, file]);
-        const step = withGeneration("join-etcd", this.args.plan);
-        const joined = this.host.stepOnce(this.host.resourceName("join-etcd"), step, files, {
-            parent: this,
-            dependsOn: after,
-            joins: true,
-        });
-        this.args.machines?.get(host.name)?.check(this.host, joined, this);
-        if (host.reset) {
-            this.host.checkJoin(joined, this.prepared, this);
-        }
+        const { plan, host, pki, machines } = this.args;
+        const inputs = {
+            args: joinArguments(plan),
+            files: pki.clusterFile.apply((clusterFile) => [clusterFile, file]),
+        };
+        const joined = this.host.register("join-etcd", inputs, { parent: this, dependsOn: after });
+        checkStillJoined(this, joined, machines?.get(host.name));
         return joined;
     }
 
@@ -125,17 +118,10 @@ export class EtcdMember extends pulumi.ComponentResource {
      * @param after members that leave later than this one, if several leave at once
      */
     leaveWhenDeleted(after: pulumi.Resource[]): HostStep {
-        const child = { parent: this };
-        const reset = this.host.lastStep("reset", [], { ...child, dependsOn: this.prepared });
-        const leave = this.host.lastStep("leave-etcd", [], {
-            ...child,
-            dependsOn: [reset, ...after],
-            deletedWith: this.args.wholeCluster,
-            deleteBeforeReplace: true, // the host refuses this delete, so it must not be left over
-        });
-        this.host.hold("reset", { ...child, dependsOn: reset });
-        this.host.holdMembership(leave, this.args.wholeCluster, this);
-        return leave;
+        const reset = this.host.register("reset", {}, { parent: this, dependsOn: this.prepared });
+        // The host refuses the delete of a replacement, so it must not be left over.
+        const opts = { parent: this, dependsOn: [reset, ...after], deleteBeforeReplace: true };
+        return this.host.register("leave-etcd", {}, opts);
     }
 
     /** containerd's configuration. An existing member applies it when it is updated. */

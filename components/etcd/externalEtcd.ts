@@ -3,7 +3,7 @@ import type { ExternalEtcdConfig } from "../../config/schema/cluster";
 import { listFile } from "../hostFiles/delivery";
 import { etcdEndpoints, lostMembers, memberEndpoint } from "../hostFiles/etcdEndpoints";
 import { initPeers } from "../hostFiles/initPeers";
-import { withGeneration } from "../hostFiles/maintenanceSettings";
+import { joinArguments } from "../hostFiles/maintenanceSettings";
 import type { ClusterContext } from "../nodes/clusterContext";
 import { InitHost } from "../nodes/initHost";
 import type { JoiningMaster } from "../nodes/joiningMaster";
@@ -85,27 +85,22 @@ export class ExternalEtcd extends pulumi.ComponentResource {
         const lost = lostMembers(plan).map(memberEndpoint);
         const files = [listFile("etcd-endpoints", etcdEndpoints(plan) ?? []), listFile("etcd-lost", lost)];
         oneAtATime(masters, (master, earlier) =>
-            master.host.step("etcd-endpoints", files, {
-                parent: this,
-                dependsOn: [mastersJoined.on(master), ...this.ready, ...earlier],
-            }),
+            master.host.register(
+                "etcd-endpoints",
+                { files },
+                { parent: this, dependsOn: [mastersJoined.on(master), ...this.ready, ...earlier] },
+            ),
         );
     }
 
     /** Starts the first member, once in the life of the cluster. */
     private startFirstMember(initHost: InitHost, members: EtcdMember[], dependsOn: pulumi.Resource[]): HostStep {
-        const { cluster, plan, pki } = this.args;
+        const { plan, pki } = this.args;
         const files = pulumi
             .all([pki.clusterFile, initHost.settings])
             .apply(([clusterFile, settings]) => [clusterFile, settings, initPeers(plan, "etcd")]);
-        const options = { parent: this, dependsOn };
-        return initHost.stepOnce(
-            `${cluster}-etcd-found`,
-            withGeneration("found-etcd", plan),
-            members,
-            () => files,
-            options,
-        );
+        const inputs = { args: joinArguments(plan), files };
+        return initHost.stepOnce("etcd-found", members, () => inputs, { parent: this, dependsOn });
     }
 
     private removeLostMembers(by: EtcdMember, initialized: pulumi.Resource): HostStep[] {

@@ -48,12 +48,7 @@ export function storeSnapshots(
         },
     ]);
     for (const { host, joined } of members) {
-        host.step("store-snapshots", pulumi.secret(files), {
-            ...opts,
-            dependsOn: joined,
-            delete: "forget-snapshot-store",
-            deletedWith: joined, // a host that leaves is reset, and a lost one does not answer
-        });
+        host.register("store-snapshots", { files: pulumi.secret(files) }, { ...opts, dependsOn: joined });
     }
 }
 

@@ -1,10 +1,11 @@
 import type { ClusterPlan } from "../../config/clusterPlan";
-import { planOfNode } from "../../config/pools";
+import { planOfNode } from "../../config/planOfNode";
 import { wasAdopted } from "../../config/schema/adoption";
 import type { EtcdHostConfig, ExternalEtcdConfig, NodeConfig, PkiConfig } from "../../config/schema/cluster";
 import { hasBothFamilies } from "../../config/schema/families";
 import { bindPortOf, splitHostAndPort } from "../../config/schema/formats";
 import { nodeAddress } from "../../config/schema/nodeAddress";
+import type { Role } from "../pulumi/steps";
 import type { DeliveredFile } from "./delivery";
 import { registryCaSettings } from "./registryCas";
 import { systemSettings } from "./systemSettings";
@@ -15,7 +16,7 @@ import { systemSettings } from "./systemSettings";
  */
 const path = (role: Role) => `/etc/kubeadm-ha/${role === "load-balancer" ? "load-balancer.conf" : "host.conf.new"}`;
 
-export type Role = "master" | "worker" | "etcd" | "load-balancer";
+export type { Role };
 
 /**
  * The settings of a host as shell variables: what its scripts need to know about the host and its cluster.

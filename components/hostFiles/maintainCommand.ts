@@ -1,9 +1,12 @@
-/** Command that brings a node to the configured state. It contains version and settings, so that a plan shows them. */
+import { steps, storedArguments } from "../pulumi/steps";
+
+/** The script of the step `node` with its arguments. Programs may import it. */
 export function maintain(kubernetesVersion: string, settingsDigest: string): string {
-    return `maintain ${kubernetesVersion} ${settingsDigest}`;
+    return `${steps.node.update} ${kubernetesVersion} ${settingsDigest}`;
 }
 
-/** Reads the Kubernetes version from that command in a resource; undefined for any other command. */
+/** Reads the Kubernetes version from the `update` of the step `node`; undefined if it has none. */
 export function maintainedVersion(command: string | undefined): string | undefined {
-    return /\/step maintain (\d+\.\d+\.\d+(-rc\.\d+)?)\b/.exec(command ?? "")?.[1];
+    const [version = ""] = storedArguments("node", command);
+    return /^\d+\.\d+\.\d+(-rc\.\d+)?\b/.exec(version)?.[0];
 }

@@ -33,7 +33,7 @@ export function maintenanceSettings(
     return { path: "/run/kubeadm-ha/maintenance.conf", mode: "0644", content: shellSettings(settings) };
 }
 
-/** Adds the present generation to a step with which a host joins. The host then skips that round. */
-export function withGeneration(step: string, { maintenance }: ClusterPlan): string {
-    return maintenance?.generation ? `${step} ${maintenance.generation}` : step;
+/** The arguments of a step with which a host joins: the present generation. The host then skips that round. */
+export function joinArguments({ maintenance }: ClusterPlan): number[] {
+    return maintenance?.generation ? [maintenance.generation] : [];
 }

@@ -3,7 +3,7 @@ import { namedAddon, networkAddons } from "../../config/networkAddons";
 import { bindPortOf } from "../../config/schema/formats";
 import { nodeAddress } from "../../config/schema/nodeAddress";
 import { nodePortRange } from "../../config/schema/nodePorts";
-import type { Role } from "./hostSettings";
+import type { Role } from "../pulumi/steps";
 
 interface SystemHost {
     host: string;

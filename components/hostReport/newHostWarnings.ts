@@ -7,7 +7,7 @@ import { reportOf } from "./checkReport";
 import { ownFindings } from "./ownFindings";
 
 /** The component of a host, with its first step. */
-type PreparedHost = pulumi.Resource & { config: { name: string }; prepared: HostStep };
+export type PreparedHost = pulumi.Resource & { config: { name: string }; prepared: HostStep };
 
 /**
  * Warns of what `check` would find on the new hosts, as soon as their first step has ended (hosts/lib/node/new-host.sh).

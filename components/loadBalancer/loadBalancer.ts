@@ -5,15 +5,16 @@ import type { DeliveredFile } from "../hostFiles/delivery";
 import { hostSettings } from "../hostFiles/hostSettings";
 import { roster } from "../hostFiles/inventory";
 import { keepalivedConfiguration } from "../hostFiles/keepalivedConfiguration";
-import { withGeneration } from "../hostFiles/maintenanceSettings";
+import { joinArguments } from "../hostFiles/maintenanceSettings";
 import { type BackEnd, nginxConfiguration } from "../hostFiles/nginxConfiguration";
-import type { ClusterContext } from "../nodes/clusterContext";
+import { type ClusterContext, clusterHost } from "../nodes/clusterContext";
 import type { JoiningMaster } from "../nodes/joiningMaster";
 import type { Pki } from "../pki/pki";
 import { loadBalancerType } from "../pulumi/clusterTypes";
 import { requireCluster } from "../pulumi/innerComponent";
+import { stepResource } from "../pulumi/resourceNames";
 import { afterWork } from "../pulumi/waiting";
-import { Host } from "../ssh/host";
+import type { Host } from "../ssh/host";
 import { loadBalancerScripts } from "../ssh/hostScripts";
 import type { HostStep } from "../ssh/hostStep";
 
@@ -29,9 +30,10 @@ export interface LoadBalancerArgs extends ClusterContext {
  * Names of the resources for a virtual IP address, without the cluster's name. They contain addresses: if an entry gets
  * another host, the old resource is deleted, and its host hands the address over.
  */
-export const virtualIpResource = (host: LoadBalancerConfig) => `${host.name}-virtual-ip-${nodeAddress(host)}`;
-export const peerResource = (host: LoadBalancerConfig, peer: LoadBalancerConfig) =>
-    `${host.name}-peer-${nodeAddress(peer)}`;
+export const virtualIpResource = (host: LoadBalancerConfig): string =>
+    stepResource(host.name, "virtual-ip", nodeAddress(host));
+export const peerResource = (host: LoadBalancerConfig, peer: LoadBalancerConfig): string =>
+    stepResource(host.name, "peer", nodeAddress(peer));
 
 /** nginx (stream) in front of the API servers, as a dedicated systemd service next to any other nginx on the host. */
 export class LoadBalancer extends pulumi.ComponentResource {
@@ -48,33 +50,23 @@ export class LoadBalancer extends pulumi.ComponentResource {
     ) {
         requireCluster("LoadBalancer", args?.plan);
         super(loadBalancerType, `${args.cluster}-${args.host.name}`, {}, opts);
-        const { cluster, clusterId, plan, host, access, runner, pki, repairs } = args;
+        const { plan, host, pki, machines } = args;
         this.config = host;
-        const rebuilds = args.machines?.get(host.name)?.record(this);
-        this.host = new Host(host.name, { cluster, clusterId, access, runner, repairs: repairs[host.name], rebuilds });
-        this.prepared = this.host.firstStep(
-            "install-load-balancer",
-            pki.clusterFile.apply((clusterFile) => [clusterFile, hostSettings(host.name, "load-balancer", plan)]),
-            {
-                parent: this,
-                dependsOn: afterWork(args.machines?.get(host.master ?? "")?.booted(this), args.after),
-                delete: "remove-load-balancer",
-                scripts: loadBalancerScripts(),
-            },
-        );
-        this.host.hold("remove-load-balancer", { parent: this, dependsOn: this.prepared });
-        const firstFiles = args.first.apply((backEnd) => [this.nginxFile([backEnd])]);
-        // Follows the record of the master that initializes. Once masters have joined, the host ignores this step.
-        const firstBackEnd = this.host.stepNamed(
-            this.host.resourceName("first-back-end"),
-            withGeneration("first-back-end", plan),
-            this.host.withRepairs(firstFiles),
-            { parent: this, dependsOn: this.prepared },
-        );
-        this.ready = this.host.step("departures", this.departureFiles(pki), {
+        const rebuilds = machines?.get(host.name)?.record(this);
+        this.host = clusterHost(args, host.name, { rebuilds, scripts: loadBalancerScripts() });
+        const after = (dependsOn: pulumi.ResourceOptions["dependsOn"]): pulumi.ResourceOptions => ({
             parent: this,
-            dependsOn: firstBackEnd,
+            dependsOn,
         });
+
+        const settings = hostSettings(host.name, "load-balancer", plan);
+        const files = pki.clusterFile.apply((clusterFile) => [clusterFile, settings]);
+        const booted = afterWork(machines?.get(host.master ?? "")?.booted(this), args.after);
+        this.prepared = this.host.register("install-load-balancer", { files }, after(booted));
+        // Follows the record of the master that initializes.
+        const first = { args: joinArguments(plan), files: args.first.apply((backEnd) => [this.nginxFile([backEnd])]) };
+        const firstBackEnd = this.host.register("first-back-end", first, after(this.prepared));
+        this.ready = this.host.register("departures", { files: this.departureFiles(pki) }, after(firstBackEnd));
         this.registerOutputs({});
     }
 
@@ -83,10 +75,8 @@ export class LoadBalancer extends pulumi.ComponentResource {
      * @param after the masters' joins
      */
     setBackEnds(masters: JoiningMaster[], after: pulumi.Resource[]): HostStep {
-        return this.host.step("back-ends", [this.nginxFile(masters.map(({ backEnd }) => backEnd))], {
-            parent: this,
-            dependsOn: [this.ready, ...after],
-        });
+        const files = [this.nginxFile(masters.map(({ backEnd }) => backEnd))];
+        return this.host.register("back-ends", { files }, { parent: this, dependsOn: [this.ready, ...after] });
     }
 
     /**
@@ -94,17 +84,11 @@ export class LoadBalancer extends pulumi.ComponentResource {
      * is lost: that may return with its old disk, and would take the address, too.
      */
     accept(other: LoadBalancerConfig): HostStep {
-        const address = nodeAddress(other);
-        return this.host.stepNamed(
-            `${this.args.cluster}-${peerResource(this.config, other)}`,
-            `add-peer ${address}`,
-            [],
-            {
-                parent: this,
-                dependsOn: this.prepared,
-                delete: `remove-peer ${address}`,
-                retainOnDelete: other.lost,
-            },
+        const address = String(nodeAddress(other));
+        return this.host.register(
+            "peer",
+            { suffix: address, args: [address], deleteArgs: [address] },
+            { parent: this, dependsOn: this.prepared, retainOnDelete: other.lost },
         );
     }
 
@@ -122,15 +106,12 @@ export class LoadBalancer extends pulumi.ComponentResource {
         ]);
         const { address } = virtualIp;
         const { port } = this.config;
-        const resource = `${this.args.cluster}-${virtualIpResource(this.config)}`;
-        const step = `virtual-ip ${address} ${nodeAddress(this.config)} ${port}`;
-        return this.host.stepNamed(resource, step, this.host.withRepairs(files), {
-            parent: this,
-            dependsOn: [this.ready, ...after],
-            delete: `leave-virtual-ip ${address} ${port}`,
-            deletesFailed: true,
-            deletedWith: this.args.wholeCluster,
-        });
+        const own = String(nodeAddress(this.config));
+        return this.host.register(
+            "virtual-ip",
+            { suffix: own, args: [address, own, port], files, deleteArgs: [address, port] },
+            { parent: this, dependsOn: [this.ready, ...after] },
+        );
     }
 
     /** Files for the step that checks, before anything changes, whether the hosts that leave can do so. */

@@ -1,9 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import type { LoadBalancerConfig } from "../../config/schema/cluster";
-import { keepWithoutCommands } from "../nodes/lostHost";
-import { NodeComponent } from "../nodes/nodeComponent";
-import { loadBalancerType } from "../pulumi/clusterTypes";
+import { keepStepsOfLostHost } from "../nodes/lostHost";
 import type { StepRunner } from "../ssh/stepRunner";
 import { peerResource, virtualIpResource } from "./loadBalancer";
 
@@ -15,12 +13,10 @@ export function keepLostLoadBalancer(
     opts: pulumi.ComponentResourceOptions,
     runner?: StepRunner,
 ): void {
-    const parent = new NodeComponent(loadBalancerType, `${cluster}-${host.name}`, opts);
     const others = [...loadBalancers, ...lostLoadBalancers].filter((other) => other !== host);
-    const ofAddress = virtualIp ? [virtualIpResource(host), ...others.map((other) => peerResource(host, other))] : [];
-    const holds = [host.name, ...ofAddress].map((name) => `${name}-hold`);
-    for (const resource of [`${host.name}-install-load-balancer`, ...ofAddress, ...holds]) {
-        const deletesFailed = resource === virtualIpResource(host);
-        keepWithoutCommands(`${cluster}-${resource}`, host.name, { parent, deletesFailed }, runner);
-    }
+    const several = {
+        "virtual-ip": virtualIp ? [virtualIpResource(host)] : [],
+        peer: virtualIp ? others.map((other) => peerResource(host, other)) : [],
+    };
+    keepStepsOfLostHost({ cluster, host: host.name, role: "load-balancer", runner, several }, opts);
 }

@@ -1,9 +1,10 @@
 import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
+import type { ProgramWork } from "../pulumi/programWork";
 import { resolved } from "../pulumi/resolved";
 import { resourceName } from "../pulumi/resourceNames";
 import type { Connection } from "../ssh/connection";
-import { mayConnect, waitForSshd } from "../ssh/firstContact";
+import { waitForSshd } from "../ssh/firstContact";
 import type { Host } from "../ssh/host";
 import { unknownText } from "../ssh/projectFiles";
 import type { SshAccess } from "../ssh/sshAccess";
@@ -19,6 +20,7 @@ export class Machine {
         private readonly name: string,
         private readonly facts: Promise<MachineFacts>,
         private readonly access: SshAccess,
+        private readonly work: ProgramWork,
     ) {
         this.rebuilds = pulumi.output(facts.then((known) => nextRecord(known).rebuilds));
     }
@@ -53,7 +55,8 @@ export class Machine {
     /** Waits for the sshd of a new or changed machine. @param parent shows the progress */
     async booted(parent: pulumi.Resource): Promise<void> {
         const facts = await this.facts;
-        if (mayConnect() && (!facts.isPrepared || nextRecord(facts).changes !== (facts.former?.changes ?? 0))) {
+        const isChanged = nextRecord(facts).changes !== (facts.former?.changes ?? 0);
+        if (this.work.mayConnect && (!facts.isPrepared || isChanged)) {
             await waitForSshd((await resolved(this.access.connection(this.name))) as Connection, parent);
         }
     }

@@ -2,11 +2,12 @@ import type * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import type { Machine } from "../machines/machine";
 import type { Pki } from "../pki/pki";
+import { Host, type HostArgs } from "../ssh/host";
+import type { HostStep } from "../ssh/hostStep";
 import type { SshAccess } from "../ssh/sshAccess";
 import type { StepRunner } from "../ssh/stepRunner";
 import type { RolloutWaits } from "../workloads/rolloutWaits";
 import type { Repairs } from "./hostStates";
-import type { JoiningMaster } from "./joiningMaster";
 import type { UpgradeGates } from "./upgradeGates";
 
 /** Arguments that the components of all hosts need. */
@@ -20,6 +21,8 @@ export interface ClusterContext {
     access: SshAccess;
     /** Default: this project's plugin. */
     runner?: StepRunner;
+    /** Whether `recover --state` has taken the cluster into this stack. Default: no. */
+    isRecovered?: boolean;
     pki: Pki;
     gates: UpgradeGates;
     waits: RolloutWaits;
@@ -32,6 +35,15 @@ export interface ClusterContext {
 
 /** A step that changes the whole cluster. It runs on one master. */
 export interface ClusterStepArgs extends Pick<ClusterContext, "cluster" | "plan" | "pki"> {
-    on: JoiningMaster;
-    after: pulumi.Resource[];
+    on: { host: Host; prepared: HostStep };
+    after: pulumi.Input<pulumi.Resource>[];
+}
+
+export function clusterHost(
+    { cluster, clusterId, wholeCluster, access, runner, isRecovered, repairs }: ClusterContext,
+    name: string,
+    own: Pick<HostArgs, "rebuilds" | "scripts" | "brief">,
+): Host {
+    const shared = { cluster, clusterId, wholeCluster, access, runner, isRecovered };
+    return new Host(name, { ...shared, repairs: repairs[name], ...own });
 }

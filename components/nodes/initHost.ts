@@ -2,7 +2,8 @@ import * as pulumi from "@pulumi/pulumi";
 import type { DeliveredFile } from "../hostFiles/delivery";
 import { shellSettings } from "../hostFiles/hostSettings";
 import { resolved } from "../pulumi/resolved";
-import type { Host } from "../ssh/host";
+import type { ClusterStepName } from "../pulumi/steps";
+import type { Host, StepInputs } from "../ssh/host";
 import type { HostStep } from "../ssh/hostStep";
 import { byName } from "./byName";
 
@@ -65,15 +66,15 @@ export class InitHost {
 
     /** Runs a step once, on the recorded host. */
     stepOnce<C extends InitCandidate>(
-        resource: string,
-        step: string,
+        step: ClusterStepName,
         candidates: C[],
-        files: (candidate: C) => pulumi.Input<DeliveredFile[]>,
+        inputs: (candidate: C) => StepInputs,
         opts: pulumi.CustomResourceOptions,
     ): HostStep {
-        const args = this.of(candidates, (one) => one.host.argsOnce(step, files(one)));
-        return candidates[0].host.runner(
-            resource,
+        const args = this.of(candidates, (one) => one.host.argsOf(step, inputs(one)));
+        const [{ host }] = candidates;
+        return host.runner(
+            host.resourceOf(step),
             {
                 create: args.apply(({ create }) => pulumi.output(create)),
                 stdin: args.apply(({ stdin = "" }) => pulumi.output(stdin)),

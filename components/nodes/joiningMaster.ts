@@ -7,51 +7,108 @@ import { encryptionFile } from "../hostFiles/encryptionConfiguration";
 import { etcdEndpoints, etcdPrefix } from "../hostFiles/etcdEndpoints";
 import { stackedQuota } from "../hostFiles/etcdQuota";
 import { masterJoinConfiguration, masterSettings } from "../hostFiles/kubeadmConfiguration";
+import { joinArguments } from "../hostFiles/maintenanceSettings";
 import { type BackEnd, backEndOf } from "../hostFiles/nginxConfiguration";
 import { packagesDigest } from "../hostFiles/packagesDigest";
 import { encryptionFiles } from "../pki/encryptionKeys";
 import type { EtcdClient } from "../pki/etcdClient";
 import { caFiles } from "../pki/stepIdentities";
 import { requireCluster } from "../pulumi/innerComponent";
-import { masterType } from "../pulumi/nodeTypes";
+import type { Host } from "../ssh/host";
 import type { HostStep } from "../ssh/hostStep";
 import { lastLine } from "../ssh/lastLine";
+import { clusterHost } from "./clusterContext";
 import { ClusterNode, type ClusterNodeArgs, certificatesUntilFile, type NodeKind } from "./node";
 
 /**
  * A control-plane node: API server, scheduler, controller manager and etcd member. The node that ran `kubeadm init` is
- * a master like the others.
+ * a master like the others: its join finds that it is done.
  */
 export class JoiningMaster extends ClusterNode {
+    readonly host: Host;
+    readonly prepared: HostStep;
     readonly backEnd: BackEnd;
     /** Certificates and kubeconfigs that kubeadm cannot make on this host; undefined if kubeadm makes them. */
     readonly given?: pulumi.Output<DeliveredFile[]>;
+    protected readonly kind: NodeKind;
+    /** Kubeconfig for the join, a secret. */
+    private readonly identity: pulumi.Output<string>;
 
-    /** @param initRecord names the master that initializes the cluster */
+    /**
+     * Prepares the host (hosts/steps/prepare.sh). That waits for no other one.
+     * @param initRecord names the master that initializes the cluster
+     */
     constructor(
         args: ClusterNodeArgs,
         initRecord: pulumi.Output<DeliveredFile>,
         opts: pulumi.ComponentResourceOptions,
     ) {
         requireCluster("JoiningMaster", args?.plan);
-        super(masterType, args, (parent) => masterKind(args, parent, initRecord), opts);
-        this.given = this.kind.given;
-        this.backEnd = backEndOf(args.host, args.plan.kubeadm.bindPort);
+        super("master", args, opts);
+        const { plan, host, pki, encryption, machines } = args;
+        this.backEnd = backEndOf(host, plan.kubeadm.bindPort);
+
+        // If the user keeps the CAs' keys, the host gets all its certificates from this program.
+        const certificate = pki.given && pki.nodeCertificate(host.name, { parent: this });
+        this.given = certificate && pki.given?.ofMaster(host, certificate, { parent: this });
+        const nextCertificates = this.given && pki.given?.besideOfMaster(this.given, pki.masterFiles);
+        this.identity = pki.identities.joining(host, certificate);
+
+        const settings = masterSettings(plan, host);
+        const controlPlane = controlPlaneFiles(plan);
+        this.kind = {
+            settings: [settings, ...controlPlane.map(({ path, content }) => `${path} ${content}`)].join(""),
+            actsAs: allFiles(
+                pki.identities.administratorFiles(caFiles.node),
+                pki.identities.nodeFiles(host, certificate),
+            ),
+            maintainFiles: allFiles(
+                nextCertificates ?? pki.masterFilesBeside("/run/kubeadm-ha/shared-pki"),
+                encryptionFiles(encryption, "/run/kubeadm-ha/encryption.yaml"),
+            ),
+        };
+
+        this.host = clusterHost(args, host.name, { rebuilds: machines?.get(host.name)?.record(this), brief: false });
+        const files = pulumi
+            .all([pki.renewalClock.until, initRecord, nextCertificates ?? []])
+            .apply(([until, record, more]) => [
+                record,
+                { path: "/etc/kubeadm-ha/kubeadm.yaml", mode: "0600", content: settings },
+                certificatesUntilFile(until),
+                ...controlPlane,
+                ...more,
+            ]);
+        this.prepared = this.prepare(masterJoinConfiguration(plan, host), files);
     }
 
     /**
-     * Puts new packages next to the running ones, for a later `maintain`. Gives a full etcd its configured quota.
+     * Runs `kubeadm join` for the control plane (hosts/steps/join.sh). The host gets the shared CAs and keys from this program, so
+     * it needs no bootstrap token and no certificate key.
+     */
+    join(after: pulumi.Resource[]): HostStep {
+        const { plan, host, pki, encryption } = this.args;
+        const files = this.joinFiles(this.identity, [
+            pki.identities.administratorFiles(caFiles.given),
+            pki.masterFiles,
+            this.given ?? [],
+            encryptionFiles(encryption, encryptionFile),
+            [earlierMasters(plan, host)],
+        ]);
+        const dependsOn = [this.prepared, ...after];
+        const joined = this.host.register("join", { args: joinArguments(plan), files }, { parent: this, dependsOn });
+        this.afterJoin(joined);
+        return joined;
+    }
+
+    /**
+     * Puts new packages next to the running ones, for a later `reconcile`. Gives a full etcd its configured quota.
      * @param after the same step on other masters
      */
     stage(after: pulumi.Input<pulumi.Resource>[]): HostStep {
         const { plan } = this.args;
         const quota = stackedQuota(plan);
-        const words = [plan.kubernetesVersion, ...packagesDigest(plan), ...(quota ? [`quota=${quota}`] : [])];
-        const command = ["stage", ...words].join(" ");
-        return this.host.stepOfLiving(this.host.resourceName("stage"), command, {
-            parent: this,
-            dependsOn: [this.prepared, ...after],
-        });
+        const args = [plan.kubernetesVersion, ...packagesDigest(plan), ...(quota ? [`quota=${quota}`] : [])];
+        return this.host.register("stage", { args }, { parent: this, dependsOn: [this.prepared, ...after] });
     }
 
     /**
@@ -76,57 +133,13 @@ export class JoiningMaster extends ClusterNode {
                 file("prefix", etcdPrefix(plan)),
                 file("endpoints", endpoints.map((endpoint) => `${endpoint}\n`).join("")),
             ]);
-        return this.host.step("check-etcd", pulumi.secret(files), {
-            parent: this,
-            dependsOn: [this.prepared, ...after],
-        });
+        const dependsOn = [this.prepared, ...after];
+        return this.host.register("check-etcd", { files: pulumi.secret(files) }, { parent: this, dependsOn });
     }
 }
 
-function masterKind(
-    args: ClusterNodeArgs,
-    parent: pulumi.Resource,
-    initRecord: pulumi.Output<DeliveredFile>,
-): NodeKind {
-    const { plan, host, pki } = args;
-    const settings = masterSettings(plan, host);
-    const controlPlane = controlPlaneFiles(plan);
-    const identity = pki.given && pki.nodeCertificate(host.name, { parent });
-    const given = identity && pki.given?.ofMaster(host, identity, { parent });
-    const givenBeside = given && pki.given?.besideOfMaster(given, pki.masterFiles);
-    return {
-        role: "master",
-        given,
-        identity: pki.identities.joining(host, identity),
-        actsAs: pulumi
-            .all([pki.identities.administratorFiles(caFiles.node), pki.identities.nodeFiles(host, identity)])
-            .apply((files) => files.flat()),
-        joinConfiguration: masterJoinConfiguration(plan, host),
-        settings: [settings, ...controlPlane.map(({ path, content }) => `${path} ${content}`)].join(""),
-        files: pulumi
-            .all([pki.renewalClock.until, initRecord, givenBeside ?? []])
-            .apply(([until, record, more]) => [
-                record,
-                { path: "/etc/kubeadm-ha/kubeadm.yaml", mode: "0600", content: settings },
-                certificatesUntilFile(until),
-                ...controlPlane,
-                ...more,
-            ]),
-        maintainFiles: pulumi
-            .all([
-                givenBeside ?? pki.masterFilesBeside("/run/kubeadm-ha/shared-pki"),
-                encryptionFiles(args.encryption, "/run/kubeadm-ha/encryption.yaml"),
-            ])
-            .apply((files) => files.flat()),
-        joinFiles: pulumi
-            .all([
-                pki.identities.administratorFiles(caFiles.given),
-                pki.masterFiles,
-                given ?? [],
-                encryptionFiles(args.encryption, encryptionFile),
-            ])
-            .apply((files) => [...files.flat(), earlierMasters(plan, host)]),
-    };
+function allFiles(...lists: pulumi.Input<DeliveredFile[]>[]): pulumi.Output<DeliveredFile[]> {
+    return pulumi.all(lists).apply((files) => files.flat());
 }
 
 /** The masters that become members of etcd before this one, if several join at the same time (hosts/steps/join.sh). */

@@ -3,15 +3,16 @@ import type { LostHostPlan } from "../../config/clusterPlan";
 import { nodeAddress } from "../../config/schema/nodeAddress";
 import type { DeliveredFile } from "../hostFiles/delivery";
 import { shellSettings } from "../hostFiles/hostSettings";
-import { etcdMemberType, formerIdentity, masterType, workerType } from "../pulumi/nodeTypes";
-import { resourceName } from "../pulumi/resourceNames";
+import { formerIdentity } from "../pulumi/earlierStates";
+import { componentTypes } from "../pulumi/nodeTypes";
+import { holdResource, stepResource } from "../pulumi/resourceNames";
+import { deletesOn, type HostStepName, type Role, steps } from "../pulumi/steps";
 import type { Host, StepOptions } from "../ssh/host";
 import type { HostStep } from "../ssh/hostStep";
 import { pluginRunner, type StepRunner } from "../ssh/stepRunner";
 import type { ClusterStepArgs } from "./clusterContext";
-import type { JoiningMaster } from "./joiningMaster";
-import type { ClusterNodeArgs } from "./node";
 import { NodeComponent } from "./nodeComponent";
+import type { WorkerArgs } from "./worker";
 
 export interface LostHostArgs {
     cluster: string;
@@ -22,14 +23,8 @@ export interface LostHostArgs {
     step: "forget" | "forget-etcd";
     /** Files that the step needs, in addition to the host's name. */
     files: pulumi.Input<DeliveredFile[]>;
-    after: pulumi.Resource[];
+    after: pulumi.Input<pulumi.Resource>[];
 }
-
-/** Types of the hosts' components. If they changed, the old resources would be deleted, which connects to the host. */
-const types = { master: masterType, worker: workerType, etcd: etcdMemberType };
-
-/** Resources whose delete runs on a host that leaves. */
-const last = { master: ["host", "node"], worker: ["host", "node"], etcd: ["reset", "leave-etcd"] };
 
 /**
  * A host that is marked as lost. A healthy host removes its etcd member and its Node; nothing connects to the lost
@@ -40,19 +35,14 @@ export class LostHost {
     readonly revoked: boolean;
     /** The step that removes the host from the cluster. */
     readonly forgotten: HostStep;
-    /** Runs the removal as a resource with this name. */
-    private readonly forget: (resource: string, after: pulumi.Resource[]) => HostStep;
+    private readonly forget: (step: HostStepName, after: pulumi.Input<pulumi.Resource>[]) => HostStep;
 
     constructor({ cluster, host, survivor, step, files, after }: LostHostArgs, opts: pulumi.ComponentResourceOptions) {
-        const name = `${cluster}-${host.name}`;
-        const named = (kind: string) => resourceName(cluster, host.name, kind);
-        const { role } = host;
         this.revoked = host.revoked;
-        const parent = new NodeComponent(types[role], name, opts);
-        for (const resource of [...last[role], "hold", "leave-hold"]) {
-            const aliases = formerIdentity(role, name, resource);
-            keepWithoutCommands(named(resource), host.name, { parent, aliases }, survivor.runner);
-        }
+        const parent = keepStepsOfLostHost(
+            { cluster, host: host.name, role: host.role, runner: survivor.runner },
+            opts,
+        );
         const settings = {
             LOST_NODE: host.name,
             LOST_ADDRESS: nodeAddress(host) ?? "",
@@ -60,10 +50,9 @@ export class LostHost {
         };
         const whom = forgetFile(settings);
         const all = pulumi.output(files).apply((others) => [whom, ...others]);
-        this.forget = (resource, dependsOn) =>
-            survivor.stepOnce(named(resource), step, pulumi.secret(all), { parent, dependsOn });
-        // A revoked host may already have been removed as a lost one. A different name makes the step run again.
-        this.forgotten = this.forget(host.revoked ? "revoke" : "forget", after);
+        this.forget = (name, dependsOn) =>
+            survivor.register(name, { about: host.name, files: pulumi.secret(all) }, { parent, dependsOn });
+        this.forgotten = this.forget(host.revoked ? "revoke" : step, after);
     }
 
     /**
@@ -73,6 +62,36 @@ export class LostHost {
     forgetAgain(refused: pulumi.Resource[]): void {
         this.forget("revoke-again", [this.forgotten, ...refused]);
     }
+}
+
+export interface LostStepsArgs {
+    cluster: string;
+    host: string;
+    role: Role;
+    runner?: StepRunner;
+    /** For the steps of which a host has several: their resources, without the cluster's name. */
+    several?: Partial<Record<HostStepName, string[]>>;
+}
+
+/** Keeps the component of a lost host, and in it each step and hold whose delete would connect to the host. */
+export function keepStepsOfLostHost(
+    { cluster, host, role, runner, several }: LostStepsArgs,
+    opts: pulumi.ComponentResourceOptions,
+): pulumi.Resource {
+    const node = `${cluster}-${host}`;
+    const parent = new NodeComponent(componentTypes[role], node, opts);
+    for (const name of deletesOn(role)) {
+        const { hold, deletesFailed } = steps[name];
+        for (const resource of (several?.[name] ?? [stepResource(host, name)]).map((end) => `${cluster}-${end}`)) {
+            const aliases = formerIdentity(role, node, name);
+            keepWithoutCommands(resource, host, { parent, aliases, deletesFailed }, runner);
+            const held = holdResource(cluster, host, resource, hold);
+            if (held) {
+                keepWithoutCommands(held, host, { parent }, runner);
+            }
+        }
+    }
+    return parent;
 }
 
 /**
@@ -90,7 +109,7 @@ export function keepWithoutCommands(
 
 /** Removes the nodes that are marked as lost from the cluster. */
 export function removeLostNodes(
-    { cluster, plan, pki, by, after }: Omit<ClusterStepArgs, "on"> & { by: JoiningMaster },
+    { cluster, plan, pki, by, after }: Omit<ClusterStepArgs, "on"> & { by: ClusterStepArgs["on"] },
     opts: pulumi.ComponentResourceOptions,
 ): LostHost[] {
     const step = { survivor: by.host, step: "forget" as const, files: pki.administratorFiles };
@@ -99,12 +118,19 @@ export function removeLostNodes(
         .map((host) => new LostHost({ cluster, host, ...step, after: [...after, by.prepared] }, opts));
 }
 
+/** Removes the revoked hosts among these again. @param refused steps after which all API servers refuse them */
+export function removeRevokedAgain(lost: LostHost[], refused: pulumi.Resource[]): void {
+    for (const host of lost.filter(({ revoked }) => revoked)) {
+        host.forgetAgain(refused);
+    }
+}
+
 /** Lets a master remove the Node of a worker that has got a new disk. */
-export function forgettingFormer(worker: string, { pki, on, after }: ClusterStepArgs): ClusterNodeArgs["forgetFormer"] {
-    return (resource, parent) => {
+export function forgettingFormer(worker: string, { pki, on, after }: ClusterStepArgs): WorkerArgs["forgetFormer"] {
+    return (suffix, parent) => {
         const whom = forgetFile({ LOST_NODE: worker, REBUILT: "yes" });
         const files = pulumi.secret(pki.administratorFiles.apply((others) => [whom, ...others]));
-        return on.host.stepOnce(resource, "forget", files, { parent, dependsOn: after });
+        return on.host.register("forget-former", { about: worker, suffix, files }, { parent, dependsOn: after });
     };
 }
 

@@ -25,8 +25,8 @@ export class Rollout<N extends Named> {
     }
 
     /** Adds the commands of the same step on other hosts. */
-    and(others: Rollout<N>): Rollout<N> {
-        return new Rollout(new Map([...this.commands, ...others.commands]));
+    and<Other extends Named>(others: Rollout<Other>): Rollout<N | Other> {
+        return new Rollout(new Map<N | Other, HostStep>([...this.commands, ...others.commands]));
     }
 }
 

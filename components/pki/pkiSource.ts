@@ -168,10 +168,9 @@ export function adoptedPki(name: string, from: PkiImport | ImportedPki, opts: pu
     const seal = new Seal(`${name}-source-seal`, opts);
     const read =
         "host" in from
-            ? from.host.stepOnce(
-                  `${name}-source-read`,
-                  "read-pki",
-                  seal.file.apply((file) => [file]),
+            ? from.host.register(
+                  "pki-source-read",
+                  { files: seal.file.apply((file) => [file]) },
                   { ...opts, dependsOn: from.after, additionalSecretOutputs: ["stdout"] },
               ).stdout
             : from.checked.then(() => "");

@@ -1,25 +1,55 @@
-/** The resources of a host are called CLUSTER-HOST-KIND. The names are part of URNs: never change them. */
-export const kinds = {
-    /** Deleting one removes the host from the cluster. Only old states have "leave". */
-    membership: ["host", "join", "node", "leave", "reset", "join-etcd", "leave-etcd"],
-    /** Creating one lets another host remove this one. */
-    removal: ["forget", "revoke"],
-    /** States before version 0.3.0 can have these steps of a worker directly below the cluster. */
-    ofWorker: ["host", "join", "node", "hold", "leave-hold", "drain", "drain-hold", "containerd"],
-    /** Steps of a node or an etcd member that are not in its component. */
-    outside: ["store-snapshots", "store-snapshots-hold", "etcd-endpoints"],
-    ofLoadBalancer: ["install-load-balancer", "first-back-end", "departures", "back-ends"],
-    /** These have an address in their name, too: "peer-192.0.2.8-hold". */
-    ofAddress: ["peer", "peer-hold", "virtual-ip", "virtual-ip-hold"],
-    /** A host's turn in a round of `maintenance.generation`. */
-    ofMaintenance: ["patch", "resume"],
-    ofMachine: ["machine", "check-machine"],
-    /** Of a worker with a new disk. These have a number in their name, too: "rejoin-2". */
-    ofRebuild: ["forget-former", "rejoin"],
-    others: ["prepare", "stage", "check-join", "check-etcd", "maintain-etcd", "revoke-again", "inspect", "state"],
-} as const;
+import { formerMembershipKind } from "./earlierStates";
+import {
+    type ClusterStepName,
+    clusterSteps,
+    deletesOn,
+    type HostStepName,
+    hostStepsWhere,
+    type Step,
+    type StepName,
+    steps,
+} from "./steps";
 
-export type Kind = (typeof kinds)[keyof typeof kinds][number];
+/** Resources of a host that are no steps: the record of its machine, and its state for `drift`. */
+const records = ["machine", "state"] as const;
+
+/** The resources of a host are called CLUSTER-HOST-KIND. */
+export type Kind =
+    | HostStepName
+    | "hold"
+    | "leave-hold"
+    | `${HostStepName}-hold`
+    | (typeof records)[number]
+    | typeof formerMembershipKind;
+
+/** Groups of kinds, for code that reads a state or a plan. */
+export const kinds = {
+    all: [...withHolds(hostStepsWhere(({ insteadOf }) => !insteadOf)), ...records, formerMembershipKind],
+    /** Every host has one of these. */
+    first: hostStepsWhere(({ deliversScripts, update }) => deliversScripts && update !== undefined),
+    /** A host has joined if it has one. */
+    joins: hostStepsWhere(({ joins }) => joins),
+    /** Deleting one takes a node or an etcd member out of the cluster, or wipes it. */
+    membership: [
+        ...hostStepsWhere(({ joins }) => joins),
+        ...new Set((["master", "worker", "etcd"] as const).flatMap(deletesOn)),
+        formerMembershipKind,
+    ],
+    /** Their deletes are the first that connect to a node or an etcd member that leaves. */
+    leaving: [...withHolds(hostStepsWhere(({ hold }) => hold === "leave-hold")), formerMembershipKind],
+    /** Creating one lets another host remove this one. */
+    removal: hostStepsWhere(({ removesHost }) => removesHost),
+    /** Of a node or an etcd member, but not in its component. */
+    outside: withHolds(hostStepsWhere(({ outsideComponent }) => outsideComponent)),
+} satisfies Record<string, Kind[]>;
+
+function withHolds(names: HostStepName[]): Kind[] {
+    const holdOf = (name: HostStepName): Kind[] => {
+        const { delete: last, hold = `${name}-hold` as const } = steps[name];
+        return last === undefined || hold === "none" ? [] : [hold];
+    };
+    return [...new Set([...names, ...names.flatMap(holdOf)])];
+}
 
 /** Ends of the names of the resources that `runner: command` adds to a step (components/ssh/commandRunner.ts). */
 export const attemptSuffix = "-attempt";
@@ -29,28 +59,37 @@ export function resourceName(cluster: string, host: string, kind: string): strin
     return `${cluster}-${host}-${kind}`;
 }
 
+export function clusterStepResource(cluster: string, name: ClusterStepName): string {
+    return `${cluster}-${name}`;
+}
+
+/** The name of a step's resource, without that of the cluster: "m1-join", "access". */
+export function stepResource(host: string, name: StepName, suffix?: string | number): string {
+    const parts = [name in clusterSteps ? undefined : host, steps[name].insteadOf ?? name, suffix];
+    return parts.filter((part) => part !== undefined).join("-");
+}
+
+/** The full name of the hold of a step that has a delete; undefined if it has none. @param resource full name of the step */
+export function holdResource(cluster: string, host: string, resource: string, hold: Step["hold"]): string | undefined {
+    if (hold === "none") {
+        return undefined;
+    }
+    return hold ? resourceName(cluster, host, hold) : `${resource}-hold`;
+}
+
+const withSuffix = (kind: Step["suffix"]): string => hostStepsWhere(({ suffix }) => suffix === kind).join("|");
+const withNumber = new RegExp(`^(${withSuffix("number")})-\\d+$`);
+const withAddress = new RegExp(`^(${withSuffix("address")})-.+?(-hold)?$`);
+
 /**
  * Returns the kind of a host's resource. An attempt or an undo has the kind of its step.
  * @param node CLUSTER-HOST. Both can have dashes, so the end of a name is not enough: "check-join" ends in "join"
- * @param among default: all kinds
  */
-export function kindOf(
-    name: string,
-    node: string,
-    among: readonly Kind[] = Object.values(kinds).flat(),
-): Kind | undefined {
+export function kindOf(name: string, node: string, among: readonly Kind[] = kinds.all): Kind | undefined {
     const found = name
         .slice(node.length + 1)
         .replace(new RegExp(`(${attemptSuffix}|${undoSuffix})$`), "")
-        .replace(/^(forget-former|rejoin)-\d+$/, "$1")
-        .replace(/^(peer|virtual-ip)-.+?(-hold)?$/, "$1$2");
+        .replace(withNumber, "$1")
+        .replace(withAddress, "$1$2");
     return name.startsWith(`${node}-`) ? among.find((kind) => kind === found) : undefined;
-}
-
-const belowCluster = new RegExp(`^(.+?)-(?:(${kinds.ofWorker.join("|")})|${kinds.outside.join("|")})$`);
-
-/** Returns CLUSTER-HOST if this step directly below the cluster belongs to a worker. */
-export function workerOf(name: string): string | undefined {
-    const [, node, ofWorker] = belowCluster.exec(name) ?? [];
-    return ofWorker && node;
 }

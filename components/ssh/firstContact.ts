@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import * as pulumi from "@pulumi/pulumi";
-import { isMocked } from "../pulumi/mocks";
 import type { Connection } from "./connection";
 import { loginSeconds, RefusedLogin } from "./loginFailure";
 import { UnusableKey } from "./loginKey";
@@ -12,11 +11,6 @@ export const bootSeconds = 300;
 
 /** Hosts that are asked at the same time share the connection to their bastion. */
 let shared: { client: SshClient; users: number } | undefined;
-
-/** Whether the program itself may connect to hosts. */
-export function mayConnect(): boolean {
-    return !pulumi.runtime.isDryRun() && !isMocked();
-}
 
 /** If the host does not answer in time, its first step says why. @param resource shows the progress */
 export async function waitForSshd(to: Connection, resource: pulumi.Resource): Promise<void> {

@@ -3,40 +3,17 @@ import { join } from "node:path";
 import { gzipSync } from "fflate";
 import { pack } from "tar-stream";
 import type { ClusterPlan } from "../../config/clusterPlan";
+import { scriptsOn } from "../pulumi/steps";
 
 const folder = join(__dirname, "..", "..", "hosts");
 
 /** Folder of the scripts on a host. */
 const installed = "/usr/local/lib/kubeadm-ha";
 
-/** Steps that run on a host of any role. */
-const commonSteps: string[] = ["accept-changes", "hold", "patch", "release", "resume"];
-
-/** Steps that run on a worker. Its host may have been a master of another cluster. */
-const workerSteps = [
-    "check-join",
-    "delete-retained",
-    "drain",
-    "join",
-    "leave",
-    "maintain",
-    "prepare",
-    "reset",
-    "uncordon",
-    "undo-reset",
-];
-
-const loadBalancerSteps: string[] = [
-    "add-peer",
-    "back-ends",
-    "departures",
-    "first-back-end",
-    "install-load-balancer",
-    "leave-virtual-ip",
-    "remove-load-balancer",
-    "remove-peer",
-    "virtual-ip",
-];
+/** Scripts that have no row in the table of steps: those of holds, and those that people run on a host. */
+const onAnyHost = ["hold", "release", "accept-changes"];
+/** A worker's host may have been a master of another cluster. */
+const onWorkers = ["delete-retained", "undo-reset"];
 
 const archives = new Map<string, Promise<string>>();
 
@@ -138,18 +115,18 @@ export function workerScripts(packages: ClusterPlan["packages"]["source"]): stri
 
 function findWorkerScripts(packages: ClusterPlan["packages"]["source"]): string[] {
     const source = `lib/packages/kubernetes-${packages === "bundle" ? "bundle" : "repositories"}.sh`;
-    return scriptsOf(workerSteps, [source]);
+    return scriptsOf([...scriptsOn("worker"), ...onWorkers], [source]);
 }
 
 /** Paths of the scripts that a load balancer needs. A node on the same host brings its own. */
 export function loadBalancerScripts(): string[] {
     const libraries = ["lib/load-balancer/maintenance.sh", "lib/packages/apt-repositories.sh"];
-    return scriptsOf(loadBalancerSteps, ["health-check", "check-load-balancer", ...libraries]);
+    return scriptsOf(scriptsOn("load-balancer"), ["health-check", "check-load-balancer", ...libraries]);
 }
 
 /** @param more other programs, and the libraries that the steps read under a condition */
 function scriptsOf(steps: string[], more: string[]): string[] {
-    return withLibraries(["step", ...more, ...[...commonSteps, ...steps].map((step) => `steps/${step}.sh`)]);
+    return withLibraries(["step", ...more, ...[...onAnyHost, ...steps].map((step) => `steps/${step}.sh`)]);
 }
 
 /** Adds the libraries that these scripts always read. Indented lines are skipped: they are conditional. */

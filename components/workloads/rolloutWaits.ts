@@ -1,7 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { throwWithFixedMessage } from "../pulumi/fixedMessage";
-import { afterWork, allSucceed } from "../pulumi/waiting";
-import { mayConnect } from "../ssh/firstContact";
+import type { ProgramWork } from "../pulumi/programWork";
+import { afterWork } from "../pulumi/waiting";
 import type { NodeObject } from "./objects";
 import { type DrainRecord, parseRecord } from "./readiness";
 import type { WorkloadWatch } from "./workloadWatch";
@@ -31,6 +30,7 @@ export class RolloutWaits {
     private readonly nodes: Partial<Record<RolloutKind, Promise<NodeObject[]>>> = {};
 
     constructor(
+        private readonly work: ProgramWork,
         readonly watch: WorkloadWatch,
         private readonly due: Promise<DueRollouts | undefined>,
     ) {}
@@ -42,18 +42,17 @@ export class RolloutWaits {
         after: Resources,
         register: (dependsOn: pulumi.Input<Resources>) => Step,
     ): Step {
-        if (!mayConnect()) {
+        if (!this.work.mayConnect) {
             return register(after);
         }
-        const recorded = this.begin(kind, host, after).catch(throwWithFixedMessage);
+        const recorded = this.work.start(this.begin(kind, host, after));
         const step = register(afterWork(recorded, after));
         const wait = recorded.then(async (record) => {
-            if (record && (await allSucceed([step]))) {
-                await this.watch.afterReturn(host, record).catch(throwWithFixedMessage);
+            if (record && (await this.work.mayFollow([step]))) {
+                await this.watch.afterReturn(host, record);
             }
         });
-        wait.catch(() => {}); // the next step or `finished` reports it
-        this.waits.set(step, wait);
+        this.waits.set(step, this.work.start(wait));
         return step;
     }
 
@@ -65,7 +64,7 @@ export class RolloutWaits {
     private async begin(kind: RolloutKind, host: string, after: Resources): Promise<DrainRecord | undefined> {
         await Promise.all(after.map((step) => this.waits.get(step)));
         const rollout = (await this.due)?.[kind];
-        if (!rollout?.isActive || !(await allSucceed(after))) {
+        if (!rollout?.isActive || !(await this.work.mayFollow(after))) {
             return undefined;
         }
         this.nodes[kind] ??= this.watch.nodes();

@@ -3,10 +3,16 @@ import { existsSync, globSync, readFileSync } from "node:fs";
 import { dirname, join, normalize } from "node:path";
 import { projectFolder } from "../../toolchain/projectState";
 
+/** It has the order of a run, and so stands above the checks and the phases, unlike the rest of its folder. */
+const list = "components/cluster/cluster.ts";
+
 /** Folders of the program. A file imports only from its own folder and from folders on lower lines. */
 const order = [
     ["."],
     ["components"],
+    [list],
+    ["components/cluster/phases"],
+    ["components/cluster/checks"],
     ["components/cluster"],
     ["components/hostReport"],
     ["components/loadBalancer", "components/etcd", "components/addons", "components/adoption"],
@@ -40,17 +46,33 @@ describe("imports", () => {
         })),
     );
     const line = (folder: string) => order.findIndex((folders) => folders.includes(folder));
+    const placeOf = (file: string) => (file === list ? list : dirname(file));
     const folderOf = ({ file, from }: Import) => {
         const target = normalize(join(dirname(file), from));
-        return files.includes(`${target}.ts`) ? dirname(target) : target;
+        return files.includes(`${target}.ts`) ? placeOf(`${target}.ts`) : target;
     };
 
     it("follow the order of the folders, from the cluster down to the schema", () => {
         const upwards = imports.filter(({ file, from }) => {
-            const [own, other] = [dirname(file), folderOf({ file, from })];
+            const [own, other] = [placeOf(file), folderOf({ file, from })];
             return from.startsWith(".") && own !== other && line(own) >= line(other);
         });
         assert.deepEqual(upwards, []);
+    });
+
+    it("have no loop, not even of types", () => {
+        const free = new Set<string>();
+        const visit = (file: string, path: string[]) => {
+            assert.ok(!path.includes(file), [...path.slice(path.indexOf(file)), file].join(" imports "));
+            for (const other of free.has(file) ? [] : importedBy(file)) {
+                visit(other, [...path, file]);
+            }
+            free.add(file);
+        };
+        for (const file of [...files, "cli/main.ts", "package/plugin.ts"]) {
+            visit(file, []);
+        }
+        assert.ok(free.has("components/cluster/run.ts"));
     });
 
     it("do not include Pulumi or the file system in code that renders host files", () => {

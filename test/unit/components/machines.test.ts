@@ -1,8 +1,8 @@
 import { strict as assert } from "node:assert";
-import { volumesOn } from "../../../components/cluster/localVolumes";
-import { machineRefusals, machineWarnings } from "../../../components/cluster/machineGuard";
-import { checkMasterReplacement } from "../../../components/cluster/masterReplacement";
-import { reusedMachines } from "../../../components/cluster/reusedMachines";
+import { machineRefusals, machineWarnings } from "../../../components/cluster/checks/machines";
+import { checkMasterReplacement } from "../../../components/cluster/checks/masterReplacement";
+import { reusedMachines } from "../../../components/cluster/checks/reusedMachines";
+import { volumesOn } from "../../../components/cluster/phases/localVolumes";
 import { Machine } from "../../../components/machines/machine";
 import { nextRecord, notKnown } from "../../../components/machines/machineRecord";
 import { resolved } from "../../../components/pulumi/resolved";

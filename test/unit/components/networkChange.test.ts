@@ -7,7 +7,7 @@ import { checkNetworkChange } from "../../../components/addons/networkChange";
 import { networkManifest } from "../../../components/addons/networkManifest";
 import { checkPodRanges } from "../../../components/addons/podRanges";
 import { checkServiceProxy } from "../../../components/addons/serviceProxy";
-import { hasHadCluster, networkInState } from "../../../components/cluster/stepsInState";
+import { previousCluster } from "../../../components/cluster/previousCluster";
 import { planCluster } from "../../../config/clusterPlan";
 import type { ClusterConfig } from "../../../config/schema/cluster";
 import { calicoLike } from "../../support/addonFiles";
@@ -58,7 +58,7 @@ function inState(objects: KubernetesObject[] | "release") {
         `${addons}$kubernetes:helm.sh/v3:Release::c-addons-listed-network`,
         `${addons}$kubernetes:helm.sh/v3:Release::other-addons-network`,
     ];
-    return networkInState(Object.fromEntries([...entries, ...others.map((urn) => [urn, {}])]), "c", undefined);
+    return previousCluster(Object.fromEntries([...entries, ...others.map((urn) => [urn, {}])]), "c").network;
 }
 
 describe("the network add-on", () => {
@@ -210,7 +210,8 @@ describe("the network add-on", () => {
         const id = { ...below("random:index/randomUuid:RandomUuid", "c-id"), outputs: { result: "the-id" } };
         const found = below("kubeadm-ha:index:HostStep", "c-first-master-found");
         const had = (resources: { urn: string }[], name = "c", clusterId = "the-id") =>
-            hasHadCluster(Object.fromEntries(resources.map((one) => [one.urn, one as object])), name, clusterId);
+            previousCluster(Object.fromEntries(resources.map((one) => [one.urn, one as object])), name, clusterId)
+                .hasRun;
         const resources = [{ urn, type, outputs: { endpoint: "192.0.2.10:6443" } }, id, found];
         const recovered = JSON.parse(withoutCluster(JSON.stringify({ deployment: { resources } }), "c")).deployment
             .resources;

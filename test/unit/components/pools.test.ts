@@ -1,8 +1,8 @@
 import { strict as assert } from "node:assert";
 import { DependencyResource } from "@pulumi/pulumi";
 import { knownAddresses } from "../../../components/cluster/lateAddresses";
+import { changedTaints, taintRecord } from "../../../components/cluster/phases/taintChanges";
 import { previousCluster } from "../../../components/cluster/previousCluster";
-import { changedTaints, taintRecord } from "../../../components/cluster/taintChanges";
 import { hostSettings } from "../../../components/hostFiles/hostSettings";
 import { patchFiles } from "../../../components/hostFiles/patches";
 import { planCluster } from "../../../config/clusterPlan";

@@ -76,10 +76,8 @@ describe("names of a host's resources", () => {
         assert.ok(names.includes("c-w1-drain-undo") && names.includes("c-w1-host-attempt"));
         const found = names.map((name) => kindOf(name, nodeOf(name)));
         assert.deepEqual(
-            Object.values(kinds)
-                .flat()
-                .filter((kind) => !found.includes(kind)),
-            ["leave", ...kinds.ofRebuild],
+            kinds.all.filter((kind) => !found.includes(kind)),
+            ["forget-former", "rejoin", "leave"],
         );
     });
 

@@ -1,6 +1,6 @@
 import { strict as assert } from "node:assert";
+import { adviceForNewCluster, endpointMessages, summary } from "../../../components/cluster/checks/summary";
 import { previousCluster } from "../../../components/cluster/previousCluster";
-import { adviceForNewCluster, endpointMessages, summary } from "../../../components/cluster/summary";
 import { checkVersion } from "../../../components/cluster/versionSkew";
 import { planCluster } from "../../../config/clusterPlan";
 import { smallCluster } from "../../support/configs/examples";

@@ -1,6 +1,6 @@
 import { strict as assert } from "node:assert";
 import { mock } from "node:test";
-import { dueRollouts } from "../../../components/cluster/dueRollouts";
+import { dueRollouts } from "../../../components/cluster/phases/dueRollouts";
 import { AnyMaster } from "../../../components/ssh/anyMaster";
 import { problemOfNewNodes } from "../../../components/workloads/newNodes";
 import { missingAgents, parseRecord, podsToMoveFirst, shortfalls } from "../../../components/workloads/readiness";

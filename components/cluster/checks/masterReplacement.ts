@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from "node:util";
-import type { ClusterPlan } from "../../config/clusterPlan";
-import { type ClusterConfig, clusterConfig } from "../../config/schema/cluster";
-import { ConfigError } from "../../config/validation/configError";
-import { hasNewInstance, type MachineFacts } from "../machines/machineRecord";
-import { seeMachines } from "./machineGuard";
-import { joinedMasters, leavingNodes, type PreviousCluster } from "./previousCluster";
+import type { ClusterPlan } from "../../../config/clusterPlan";
+import { type ClusterConfig, clusterConfig } from "../../../config/schema/cluster";
+import { ConfigError } from "../../../config/validation/configError";
+import { hasNewInstance, type MachineFacts } from "../../machines/machineRecord";
+import { joinedMasters, leavingNodes, type PreviousCluster } from "../previousCluster";
+import { seeMachines } from "./machines";
 
 /** Existing masters apply these to the cluster, from which new ones read them. */
 const appliedByMasters = [

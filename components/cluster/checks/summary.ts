@@ -1,11 +1,9 @@
-import type { ClusterPlan } from "../../config/clusterPlan";
-import { withDefaultsOfNewClusters } from "../../config/newClusterDefaults";
-import type { ClusterConfig } from "../../config/schema/cluster";
-import { apiServerAddress, backEndOf } from "../hostFiles/nginxConfiguration";
-import { joinedMasters, type PreviousCluster } from "./previousCluster";
-
-/** Number of hosts that a sentence names. */
-const named = 10;
+import type { ClusterPlan } from "../../../config/clusterPlan";
+import { withDefaultsOfNewClusters } from "../../../config/newClusterDefaults";
+import type { ClusterConfig } from "../../../config/schema/cluster";
+import { apiServerAddress, backEndOf } from "../../hostFiles/nginxConfiguration";
+import { joinedMasters, type PreviousCluster } from "../previousCluster";
+import { someNames } from "../someNames";
 
 /** What this run does to the cluster, in one line: the engine's list of resources does not tell hosts from components. */
 export function summary(plan: ClusterPlan, { joined, isInitialized }: PreviousCluster, initMaster: string): string {
@@ -68,11 +66,6 @@ export function backendsOf({ masters, kubeadm }: ClusterPlan): string[] {
 
 function sentence(hosts: string[], singular: string, plural: string): string[] {
     return hosts.length === 0 ? [] : [`${someNames(hosts)} ${hosts.length === 1 ? singular : plural}.`];
-}
-
-/** Names the first hosts, and counts the others. */
-export function someNames(hosts: string[]): string {
-    return `${hosts.slice(0, named).join(", ")}${hosts.length > named ? ` and ${hosts.length - named} more` : ""}`;
 }
 
 function counted(hosts: unknown[], role: string): string {

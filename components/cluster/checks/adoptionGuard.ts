@@ -1,52 +1,59 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { Tree } from "../../config/files/tree";
-import { writeYaml } from "../../config/files/writeYaml";
-import type { NodeConfig } from "../../config/schema/cluster";
-import { masked } from "../../config/validation/secrets";
-import { availabilityWarnings } from "../adoption/availability";
-import { type Difference, differencesInWords } from "../adoption/differences";
-import { NodeReader, type RunningMaster } from "../adoption/nodeReader";
-import { checkManagedSettings, checkNewMaster, checkStoredSettings, type DueChanges } from "../adoption/settingsCheck";
-import { filesOfStack } from "../adoption/stackSettings";
-import { throwWithFixedMessage } from "../pulumi/fixedMessage";
-import { allSucceed } from "../pulumi/waiting";
-import { AnyMaster } from "../ssh/anyMaster";
-import { mayConnect } from "../ssh/firstContact";
-import type { ClusterInputs } from "./clusterInputs";
-import { outdatedNodes } from "./dueRollouts";
-import type { PreviousCluster } from "./previousCluster";
-import type { CheckedState } from "./stateCheck";
+import type { Tree } from "../../../config/files/tree";
+import { writeYaml } from "../../../config/files/writeYaml";
+import type { NodeConfig } from "../../../config/schema/cluster";
+import { masked } from "../../../config/validation/secrets";
+import { availabilityWarnings } from "../../adoption/availability";
+import { type Difference, differencesInWords } from "../../adoption/differences";
+import { NodeReader, type RunningMaster } from "../../adoption/nodeReader";
+import {
+    checkManagedSettings,
+    checkNewMaster,
+    checkStoredSettings,
+    type DueChanges,
+} from "../../adoption/settingsCheck";
+import { filesOfStack } from "../../adoption/stackSettings";
+import { AnyMaster } from "../../ssh/anyMaster";
+import type { ClusterInputs } from "../clusterInputs";
+import { outdatedNodes, type PreviousCluster } from "../previousCluster";
+import type { Run } from "../run";
 
 const remedy =
     "Add each to the stack's setting that is named, and its files to kubeadm.files, as secrets. Or remove it from the node, if nothing needs it. Then run 'pulumi up' again. See docs/operations/adopting.md, Settings that were changed by hand.";
 
 /** Refuses a run in which an adopted cluster would lose a setting that it runs with. Other runs open no connection. */
 export class AdoptionGuard {
+    private readonly inputs: ClusterInputs;
+    private readonly cluster: pulumi.Resource;
     private readonly reader: NodeReader;
 
-    constructor(
-        private readonly inputs: ClusterInputs,
-        private readonly checked: Promise<CheckedState>,
-        private readonly cluster: pulumi.Resource,
-    ) {
-        this.reader = NodeReader.overSsh(inputs.access);
+    constructor(private readonly run: Run) {
+        this.inputs = run.inputs;
+        this.cluster = run.cluster;
+        this.reader = NodeReader.overSsh(run.inputs.access);
     }
 
-    /** Every step waits for this. @throws RunError */
-    async beforeSteps(): Promise<void> {
-        const { previous } = await this.checked;
+    /** Every step waits for this. It also keeps the cluster's encryption keys in the state. @throws RunError */
+    beforeSteps(): Promise<void> {
         const { name, plan } = this.inputs;
-        if (plan.adoption && !previous.isManaged && mayConnect()) {
-            await this.checkManaged().catch(failUnread);
-        }
-        if (plan.adoption) {
-            const record = new pulumi.Stash(`${name}-managed`, { input: true }, { parent: this.cluster });
-            if (mayConnect() && !(await allSucceed([record]))) {
-                refuseTarget("The state cannot record that the cluster becomes managed");
+        const { work } = this.run;
+        const child = { parent: this.cluster };
+        return this.run.afterChecks(async ({ previous, broughtKeys }) => {
+            if (plan.adoption && !previous.isManaged && work.mayConnect) {
+                await this.checkManaged().catch(failUnread);
             }
-        } else if (plan.adopted && !previous.isInitialized && mayConnect()) {
-            await this.checkBeforeAdoption(previous);
-        }
+            if (plan.adoption) {
+                const record = new pulumi.Stash(`${name}-managed`, { input: true }, child);
+                if (work.mayConnect && !(await work.mayFollow([record]))) {
+                    refuseTarget("The state cannot record that the cluster becomes managed");
+                }
+            } else if (plan.adopted && !previous.isInitialized && work.mayConnect) {
+                await this.checkBeforeAdoption(previous);
+            }
+            if (broughtKeys) {
+                new pulumi.Stash(`${name}-brought-encryption-keys`, { input: pulumi.secret(broughtKeys) }, child);
+            }
+        });
     }
 
     /**
@@ -54,20 +61,21 @@ export class AdoptionGuard {
      * @param adopted the step that adopts the cluster
      */
     beforeChanges(adopted: pulumi.Resource): Promise<pulumi.Resource>[] {
-        const check = async (): Promise<pulumi.Resource> => {
-            const { previous } = await this.checked;
+        const { plan, recovery } = this.inputs;
+        if (!plan.adopted) {
+            return [];
+        }
+        const compared = this.run.afterChecks(async ({ previous }) => {
             const isDue =
-                this.inputs.recovery?.isPending ||
-                this.inputs.plan.masters.some(({ name }) => !previous.joined.has(name)) ||
+                recovery?.isPending ||
+                plan.masters.some(({ name }) => !previous.joined.has(name)) ||
                 this.due(previous).upgraded.length > 0;
-            if (isDue && mayConnect() && (await allSucceed([adopted]))) {
+            if (isDue && (await this.run.work.mayFollow([adopted]))) {
                 await this.checkStored(previous).catch(failUnread);
             }
             return adopted;
-        };
-        const checks = this.inputs.plan.adopted ? [check()] : [];
-        Promise.all(checks).catch(() => {}); // the steps report it, but may begin to wait for it later
-        return checks;
+        });
+        return [compared];
     }
 
     private async checkManaged(): Promise<void> {
@@ -185,12 +193,12 @@ function lossesInWords(differences: Difference[], subject: string): string[] {
 
 function refuseLosses(differences: Difference[], subject: string): void {
     for (const message of lossesInWords(differences, subject)) {
-        throwWithFixedMessage(new pulumi.RunError(masked(message)));
+        throw new pulumi.RunError(masked(message));
     }
 }
 
 function refuseTarget(words: string): never {
-    throwWithFixedMessage(new pulumi.RunError(`${words}. Run 'pulumi up' without --target.`));
+    throw new pulumi.RunError(`${words}. Run 'pulumi up' without --target.`);
 }
 
 function failUnread(error: Error): never {
@@ -198,5 +206,5 @@ function failUnread(error: Error): never {
         throw error;
     }
     const words = `The settings of the adopted cluster cannot be compared, so this run might lose one (${(error as Error).message.trim()}). Repair that, or set 'lost: true' on a host that will not come back. Then run 'pulumi up' again.`;
-    throwWithFixedMessage(new pulumi.RunError(masked(words)));
+    throw new pulumi.RunError(masked(words));
 }

@@ -1,12 +1,13 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { MaintenanceConfig } from "../../config/schema/maintenance";
-import type { DeliveredFile } from "../hostFiles/delivery";
-import { type MaintainedHost, maintenanceSettings } from "../hostFiles/maintenanceSettings";
-import type { ClusterContext } from "../nodes/clusterContext";
-import { ClusterNode } from "../nodes/node";
-import { inBatches } from "../nodes/rollout";
-import type { Host } from "../ssh/host";
-import type { HostStep } from "../ssh/hostStep";
+import type { MaintenanceConfig } from "../../../config/schema/maintenance";
+import type { DeliveredFile } from "../../hostFiles/delivery";
+import { type MaintainedHost, maintenanceSettings } from "../../hostFiles/maintenanceSettings";
+import type { ClusterContext } from "../../nodes/clusterContext";
+import { ClusterNode } from "../../nodes/node";
+import { inBatches } from "../../nodes/rollout";
+import type { Host } from "../../ssh/host";
+import type { HostStep } from "../../ssh/hostStep";
+import type { Run } from "../run";
 import { maintenanceInWords } from "./maintenanceInWords";
 import { maintenanceOrder } from "./maintenanceOrder";
 import { latestRound, type Progress, patchedIn } from "./maintenanceProgress";
@@ -14,33 +15,40 @@ import { latestRound, type Progress, patchedIn } from "./maintenanceProgress";
 /** The component of a node, an etcd member or a load balancer. */
 type HostComponent = pulumi.Resource & { host: Host; config: { name: string } };
 
-export interface MaintenanceRoundArgs extends Pick<ClusterContext, "plan" | "gates" | "waits"> {
+interface Round extends Pick<ClusterContext, "plan" | "gates"> {
     maintenance: MaintenanceConfig;
-    components: HostComponent[];
-    progress: Promise<Progress>;
-    /** All other resources of the cluster: a reboot must cut off none of them. */
-    after: pulumi.Input<pulumi.Resource>[];
 }
 
 /**
- * Patches and reboots the hosts whenever `maintenance.generation` is raised. A turn has two steps, because a reboot ends the
- * SSH connection: `patch` requests it, and `resume` logs in when the host is back.
- * @param cluster gets the messages of the preview
+ * Patches and reboots the hosts whenever `maintenance.generation` is raised.
+ * @param others all other resources of the cluster: a reboot must cut off none of them
  */
-export function maintainHosts(args: MaintenanceRoundArgs, cluster: pulumi.Resource): void {
-    const { plan, gates, maintenance, progress } = args;
+export function patchHosts(
+    run: Run,
+    { plan, gates, waits }: ClusterContext,
+    ofHosts: HostComponent[],
+    others: pulumi.Input<pulumi.Resource>[],
+): void {
+    const { maintenance } = plan;
+    if (!maintenance) {
+        return;
+    }
+    const args = { plan, gates, maintenance };
+    const { recovery } = run.inputs;
+    const recovered = recovery?.isPending ? recovery.facts.rounds : undefined;
+    const progress = run.afterChecks(({ previous: { reports } }) => ({ reports, recovered }));
     const groups = maintenanceOrder(plan);
-    const components = new Map(args.components.map((component) => [component.config.name, component]));
+    const components = new Map(ofHosts.map((component) => [component.config.name, component]));
     const all = groups.flatMap(({ hosts }) => hosts);
     // The cluster's outputs report a failed check of the state.
     const known = progress.catch((): Progress => ({ reports: new Map() }));
     const round = pulumi.output(
         known.then((found) => {
-            announce(args, found, cluster);
+            announce(args, found, run.cluster);
             return latestRound(all, maintenance.generation, found);
         }),
     );
-    let after = [...args.after, ...gates.beforeMaintenance(round, args.after)];
+    let after = [...others, ...gates.beforeMaintenance(round, others)];
     for (const { hosts, size } of groups) {
         const turns = inBatches(
             hosts.map((config) => ({ config })),
@@ -48,7 +56,7 @@ export function maintainHosts(args: MaintenanceRoundArgs, cluster: pulumi.Resour
             ({ config }, earlier) => {
                 const component = components.get(config.name) as HostComponent;
                 const before = earlier.length > 0 ? gates.behind(earlier) : after;
-                return args.waits.around("maintenance", config.name, before, (dependsOn) =>
+                return waits.around("maintenance", config.name, before, (dependsOn) =>
                     takeTurn(config, component, dependsOn, args),
                 );
             },
@@ -57,7 +65,7 @@ export function maintainHosts(args: MaintenanceRoundArgs, cluster: pulumi.Resour
     }
 }
 
-function announce({ plan, maintenance }: MaintenanceRoundArgs, progress: Progress, cluster: pulumi.Resource): void {
+function announce({ plan, maintenance }: Round, progress: Progress, cluster: pulumi.Resource): void {
     const words = maintenanceInWords(plan, maintenance, progress);
     if (words) {
         pulumi.log.info(words.round, cluster);
@@ -72,15 +80,15 @@ function takeTurn(
     maintained: MaintainedHost,
     parent: HostComponent,
     dependsOn: pulumi.ResourceOptions["dependsOn"],
-    { plan, gates, maintenance }: MaintenanceRoundArgs,
+    { plan, gates, maintenance }: Round,
 ): HostStep {
     const settings = [maintenanceSettings(maintained, maintenance, plan)];
     const files: pulumi.Input<DeliveredFile[]> =
         parent instanceof ClusterNode ? parent.withIdentity(settings) : settings;
-    const run = (host: Host, step: string, opts: pulumi.CustomResourceOptions) =>
-        host.stepNamed(host.resourceName(step), `${step} ${maintenance.generation}`, files, { parent, ...opts });
-    const patched = run(parent.host, "patch", { dependsOn });
-    const resumed = run(parent.host.awaitedFor(maintenance.rebootTimeoutSeconds), "resume", { dependsOn: patched });
+    const inputs = { args: [maintenance.generation], files };
+    const patched = parent.host.register("patch", inputs, { parent, dependsOn });
+    const rebooting = parent.host.awaitedFor(maintenance.rebootTimeoutSeconds);
+    const resumed = rebooting.register("resume", inputs, { parent, dependsOn: patched });
     if (parent instanceof ClusterNode) {
         gates.afterMaintenance(maintained.name, resumed.stdout.apply(patchedIn), resumed);
     }

@@ -1,12 +1,11 @@
 import * as pulumi from "@pulumi/pulumi";
-import { wasAdopted } from "../../config/schema/adoption";
-import { broughtKeys } from "../adoption/broughtKeys";
-import type { BroughtKeys } from "../hostFiles/encryptionConfiguration";
-import { isMocked } from "../pulumi/mocks";
-import type { ClusterInputs } from "./clusterInputs";
-import { outdatedNodes } from "./dueRollouts";
-import type { PreviousCluster } from "./previousCluster";
-import { someNames } from "./summary";
+import { wasAdopted } from "../../../config/schema/adoption";
+import { broughtKeys } from "../../adoption/broughtKeys";
+import type { BroughtKeys } from "../../hostFiles/encryptionConfiguration";
+import { isMocked } from "../../pulumi/mocks";
+import type { ClusterInputs } from "../clusterInputs";
+import { outdatedNodes, type PreviousCluster } from "../previousCluster";
+import { someNames } from "../someNames";
 
 /**
  * Returns what the run does if it makes the cluster managed.
@@ -51,10 +50,4 @@ export function checkBroughtKeys(
     return wasAdopted(plan)
         ? broughtKeys(plan, previous.broughtKeys ?? recovery?.broughtKeys, previous.isDecrypted)
         : undefined;
-}
-
-export function keepBroughtKeys(cluster: string, keys: BroughtKeys | undefined, parent: pulumi.Resource): void {
-    if (keys) {
-        new pulumi.Stash(`${cluster}-brought-encryption-keys`, { input: pulumi.secret(keys) }, { parent });
-    }
 }

@@ -1,27 +1,28 @@
 import * as pulumi from "@pulumi/pulumi";
-import { taintId } from "../../config/schema/pool";
-import { masked } from "../../config/validation/secrets";
-import { throwWithFixedMessage } from "../pulumi/fixedMessage";
-import { secretIfAny } from "../pulumi/keepSecret";
-import { resolved } from "../pulumi/resolved";
-import { allSucceed, waitFor } from "../pulumi/waiting";
-import type { AnyMaster } from "../ssh/anyMaster";
-import { mayConnect } from "../ssh/firstContact";
-import type { PreviousCluster, TaintRecord } from "./previousCluster";
-import type { RunContext } from "./sharedResources";
-import { someNames } from "./summary";
+import { taintId } from "../../../config/schema/pool";
+import { masked } from "../../../config/validation/secrets";
+import { secretIfAny } from "../../pulumi/keepSecret";
+import { waitFor } from "../../pulumi/waiting";
+import type { AnyMaster } from "../../ssh/anyMaster";
+import type { PreviousCluster, TaintRecord } from "../previousCluster";
+import type { Run } from "../run";
+import { someNames } from "../someNames";
 import { addedTaints, changedTaints, taintRecord } from "./taintChanges";
 
 /**
  * Applies changed taints through a master, because a node may not change its own. One record says what is due, and a second one that it
  * is done, so the next run completes an interrupted change, or takes it back. A cluster that has never had taints has neither.
  * @param after the nodes have their settings, and new ones have joined
+ * @returns the records
  */
-export async function rollOutTaints(
-    { cluster, plan, anyMaster }: RunContext,
+export function changeTaints(run: Run, after: pulumi.Resource[]): Promise<pulumi.Resource[]> {
+    return run.afterChecks(({ previous }) => recordAndApply(run, previous, after));
+}
+
+async function recordAndApply(
+    { inputs: { name: cluster }, plan, work, anyMaster, cluster: parent }: Run,
     previous: PreviousCluster,
     after: pulumi.Resource[],
-    parent: pulumi.Resource,
 ): Promise<pulumi.Resource[]> {
     const record = taintRecord(plan, previous);
     const isDue = record.applied !== record.change;
@@ -39,25 +40,23 @@ export async function rollOutTaints(
         saved,
         new pulumi.Stash(`${cluster}-taints-applied`, { input }, { parent, dependsOn: saved }),
     ];
-    if (!isDue || !mayConnect()) {
+    if (!isDue || !work.mayConnect) {
         return end(save(record), record.change);
     }
     // A change that has not begun is not recorded, so nothing happens if the user takes it back.
-    const recorded = (await allSucceed(after)) ? record : previous.taints;
+    const recorded = (await work.mayFollow(after)) ? record : previous.taints;
     const saved = recorded && save(recorded);
-    // With `--target`, the engine does not save the record.
-    if (saved && (await allSucceed([saved])) && (await resolved(saved.input))?.change === record.change) {
-        await applyTaints(record, anyMaster, parent).catch(throwWithFixedMessage);
+    if (saved && (await work.saved<TaintRecord>(saved))?.change === record.change) {
+        await applyTaints(record, anyMaster, parent);
         return end(saved, record.change);
     }
+    if (saved && previous.taints) {
+        return end(saved, record.applied);
+    }
     // Otherwise the cluster's outputs would have the new configuration, with which the next run would compare it.
-    return saved && previous.taints
-        ? end(saved, record.applied)
-        : throwWithFixedMessage(
-              new pulumi.RunError(
-                  "The taints are not changed yet, because this run has left out steps. Run 'pulumi up' without --target.",
-              ),
-          );
+    throw new pulumi.RunError(
+        "The taints are not changed yet, because this run has left out steps. Run 'pulumi up' without --target.",
+    );
 }
 
 function announce(record: TaintRecord, cluster: pulumi.Resource): void {

@@ -1,9 +1,8 @@
-import type { ClusterPlan } from "../../config/clusterPlan";
-import type { NodeConfig } from "../../config/schema/cluster";
-import type { DueRollouts } from "../workloads/rolloutWaits";
+import type { ClusterPlan } from "../../../config/clusterPlan";
+import type { DueRollouts } from "../../workloads/rolloutWaits";
+import { outdatedNodes, type PreviousCluster } from "../previousCluster";
 import { maintenanceOrder } from "./maintenanceOrder";
 import { isDue } from "./maintenanceProgress";
-import type { PreviousCluster } from "./previousCluster";
 
 /** Finds the nodes that stay, and that this run drains. */
 export function dueRollouts(plan: ClusterPlan, previous: PreviousCluster): DueRollouts {
@@ -27,14 +26,4 @@ export function dueRollouts(plan: ClusterPlan, previous: PreviousCluster): DueRo
         containerd: rollout("containerd", plan.adopted && plan.upgradesContainerd ? adopted : []),
         maintenance: rollout(`maintenance ${maintenance?.generation}`, unpatched),
     };
-}
-
-/** The nodes that have joined, and have another version of Kubernetes than the configured one. */
-export function outdatedNodes(
-    { kubernetesVersion: version, masters, workers }: ClusterPlan,
-    { hosts, joined }: PreviousCluster,
-): NodeConfig[] {
-    return [...masters, ...workers].filter(
-        ({ name }) => joined.has(name) && (hosts.get(name)?.kubernetesVersion ?? version) !== version,
-    );
 }

@@ -1,7 +1,7 @@
-import type { ClusterPlan } from "../../config/clusterPlan";
-import { ConfigError } from "../../config/validation/configError";
-import { forbiddenNodeLabels, unknownFields } from "../../config/validation/rejectedAtJoin";
-import type { PreviousCluster } from "./previousCluster";
+import type { ClusterPlan } from "../../../config/clusterPlan";
+import { ConfigError } from "../../../config/validation/configError";
+import { forbiddenNodeLabels, unknownFields } from "../../../config/validation/rejectedAtJoin";
+import type { PreviousCluster } from "../previousCluster";
 
 /** @throws ConfigError if `kubeadm init` or a join of this run is certain to fail */
 export function refuseFailingJoins(

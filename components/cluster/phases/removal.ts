@@ -1,34 +1,42 @@
 import * as pulumi from "@pulumi/pulumi";
-import { stepInput } from "../hostFiles/delivery";
-import { drainSettings } from "../hostFiles/drainSettings";
-import { resolved } from "../pulumi/resolved";
-import { runStep } from "../ssh/hostScripts";
-import { type NodeObject, setCordon } from "../workloads/objects";
-import type { Removal } from "../workloads/workloadWatch";
-import { leavingNodes, type PreviousCluster, type PreviousHost } from "./previousCluster";
-import type { RunContext } from "./sharedResources";
-import { batchSize } from "./upgradeOrder";
+import { drainSettings } from "../../hostFiles/drainSettings";
+import { type NodeObject, setCordon } from "../../workloads/objects";
+import type { Removal } from "../../workloads/workloadWatch";
+import { addedNodes, leavingNodes, type PreviousCluster, type PreviousHost } from "../previousCluster";
+import type { Run } from "../run";
+import { batchSize } from "../upgradeOrder";
+import type { Drains } from "./drains";
+import type { LocalVolume } from "./localVolumes";
 
 /**
  * Moves the workloads off the nodes that leave, and waits for them after each batch. Other pods are left to the step `leave`, and
  * so are nodes whose kubelet cannot end a pod.
+ * @param volumes those that go with the nodes
  * @throws RunError if a drain fails, or the workloads do not return and the run must stop
  */
-export async function drainLeaving(
-    context: RunContext,
+export async function drainLeavingNodes(
+    run: Run,
     previous: PreviousCluster,
-    removal: Removal,
-    cluster: pulumi.Resource,
+    { waits, recorded }: Drains,
+    volumes: LocalVolume[],
 ): Promise<void> {
-    const { plan, anyMaster, waits } = context;
+    const { plan, anyMaster, cluster } = run;
     const hosts = leavingNodes(plan, previous);
+    if (hosts.length === 0 || !(await recorded).rollouts) {
+        return;
+    }
+    const givenUp = volumes.filter(({ nodes }) => nodes.every((name) => plan.allowLossOf?.includes(name)));
+    const removal: Removal = {
+        isReplacement: addedNodes(plan, previous).length > 0,
+        lostClaims: givenUp.flatMap(({ claim }) => claim ?? []),
+    };
     try {
         const nodes = (await waits.watch.nodes(removal)).filter(
             (node) => node.ready === "True" && hosts.some(({ name }) => name === node.name),
         );
         // All are cordoned before the first drain, so that no pod moves twice.
         const open = nodes.filter(({ unschedulable }) => !unschedulable).map(({ name }) => name);
-        for (const batch of batchesOf(nodes, hosts, context)) {
+        for (const batch of batchesOf(nodes, hosts, run)) {
             const records = await Promise.all(batch.map((node) => waits.watch.record(node, "removal", removal)));
             const inUse = records.flatMap((record, index) =>
                 record?.workloads.length ? [{ name: batch[index].name, record }] : [],
@@ -38,9 +46,8 @@ export async function drainLeaving(
                 await setCordon(anyMaster, open.splice(0), true);
                 await Promise.all(inUse.map(({ name, record }) => waits.watch.beforeDrain(name, record, removal)));
                 await drain(
+                    run,
                     inUse.map(({ name }) => name),
-                    context,
-                    cluster,
                 );
                 await Promise.all(inUse.map(({ name, record }) => waits.watch.untilMoved(name, record, removal)));
             }
@@ -52,7 +59,7 @@ export async function drainLeaving(
 }
 
 /** Workers first, then one master at a time. */
-function batchesOf(nodes: NodeObject[], hosts: PreviousHost[], { plan }: RunContext): NodeObject[][] {
+function batchesOf(nodes: NodeObject[], hosts: PreviousHost[], { plan }: Run): NodeObject[][] {
     const masters = nodes.filter((node) => hosts.some(({ name, role }) => name === node.name && role === "master"));
     const workers = nodes.filter((node) => !masters.includes(node));
     const size = batchSize(plan.upgrade, Math.max(plan.workers.length, workers.length));
@@ -62,14 +69,10 @@ function batchesOf(nodes: NodeObject[], hosts: PreviousHost[], { plan }: RunCont
     ];
 }
 
-async function drain(
-    nodes: string[],
-    { plan, anyMaster, clusterId }: RunContext,
-    cluster: pulumi.Resource,
-): Promise<void> {
+async function drain(run: Run, nodes: string[]): Promise<void> {
+    const { plan, anyMaster, cluster } = run;
     await requireEngine(cluster);
-    const stdin = stepInput(await resolved(clusterId), [drainSettings(plan.drain)]);
-    const command = { command: runStep(`drain-others ${nodes.join(" ")}`), stdin };
+    const command = await run.scriptCommand(`drain-others ${nodes.join(" ")}`, [drainSettings(plan.drain)]);
     await anyMaster
         .runOnce(command, (line) => void pulumi.log.info(line, cluster))
         .catch(({ message }: Error) => {

@@ -1,4 +1,5 @@
-import type { MaintainedHost } from "../hostFiles/maintenanceSettings";
+import type { MaintainedHost } from "../../hostFiles/maintenanceSettings";
+import type { HostStepName, Role } from "../../pulumi/steps";
 
 /** What the state knows of the rounds before this run. */
 export interface Progress {
@@ -9,7 +10,7 @@ export interface Progress {
 }
 
 /** The step after which a host is in use, and the one before that reports the generation that it has joined with. */
-const joins = {
+const joins: Record<Role, [inUse: HostStepName, reports: HostStepName]> = {
     master: ["join", "join"],
     worker: ["join", "join"],
     etcd: ["join-etcd", "join-etcd"],

@@ -1,8 +1,8 @@
-import type { ClusterPlan } from "../../config/clusterPlan";
-import type { Role } from "../hostFiles/hostSettings";
-import { hasChangedResources, hasNewInstance, type MachineFacts } from "../machines/machineRecord";
-import { someNames } from "./summary";
-import { batchSize } from "./upgradeOrder";
+import type { ClusterPlan } from "../../../config/clusterPlan";
+import type { Role } from "../../hostFiles/hostSettings";
+import { hasChangedResources, hasNewInstance, type MachineFacts } from "../../machines/machineRecord";
+import { someNames } from "../someNames";
+import { batchSize } from "../upgradeOrder";
 
 /** Ends each warning about machines and their data. */
 export const seeMachines = "See docs/machines.md";

@@ -1,7 +1,7 @@
-import { taintsOf } from "../../config/pools";
-import type { ClusterConfig } from "../../config/schema/cluster";
-import { type Taint, taintId } from "../../config/schema/pool";
-import type { PreviousCluster, TaintRecord } from "./previousCluster";
+import { taintsOf } from "../../../config/pools";
+import type { ClusterConfig } from "../../../config/schema/cluster";
+import { type Taint, taintId } from "../../../config/schema/pool";
+import type { PreviousCluster, TaintRecord } from "../previousCluster";
 
 type WithNodes = Pick<ClusterConfig, "masters" | "workers" | "pools">;
 

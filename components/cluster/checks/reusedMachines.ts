@@ -1,8 +1,9 @@
-import type { ClusterPlan } from "../../config/clusterPlan";
-import { hostAndPortOf } from "../../config/schema/formats";
-import { sshEndpoints } from "../../config/ssh/sshEndpoint";
-import { hasNewInstance, type MachineFacts, type MachineRecord } from "../machines/machineRecord";
-import { leavingHosts, type PreviousCluster } from "./previousCluster";
+import type { ClusterPlan } from "../../../config/clusterPlan";
+import { hostAndPortOf } from "../../../config/schema/formats";
+import { sshEndpoints } from "../../../config/ssh/sshEndpoint";
+import { hasNewInstance, type MachineFacts, type MachineRecord } from "../../machines/machineRecord";
+import { wereOnlyOf } from "../../pulumi/earlierStates";
+import { leavingHosts, type PreviousCluster } from "../previousCluster";
 
 /** Returns a sentence for each host whose machine would be changed, or become another node, before the host has left. */
 export function reusedMachines(plan: ClusterPlan, previous: PreviousCluster, machines: MachineFacts[]): string[] {
@@ -49,7 +50,5 @@ function changedSourcesOf(
             (source) => leaving.sources?.includes(source) && !staying.some(({ sources }) => sources?.includes(source)),
         );
     }
-    // The records of version 0.4.0 have only one digest of all those resources.
-    const digest = leaving?.resources;
-    return digest === machine.resourcesBefore && !staying.some(({ resources }) => resources === digest) ? changed : [];
+    return wereOnlyOf(machine.resourcesBefore, leaving, staying) ? changed : [];
 }

@@ -1,10 +1,10 @@
-import type { ClusterPlan } from "../../config/clusterPlan";
-import type { LoadBalancerConfig } from "../../config/schema/cluster";
-import { type SshEndpoint, sshEndpoints } from "../../config/ssh/sshEndpoint";
-import type { Role } from "../hostFiles/hostSettings";
-import type { MaintainedHost } from "../hostFiles/maintenanceSettings";
-import { byName } from "../nodes/byName";
-import { batchSize } from "./upgradeOrder";
+import type { ClusterPlan } from "../../../config/clusterPlan";
+import type { LoadBalancerConfig } from "../../../config/schema/cluster";
+import { type SshEndpoint, sshEndpoints } from "../../../config/ssh/sshEndpoint";
+import type { Role } from "../../hostFiles/hostSettings";
+import type { MaintainedHost } from "../../hostFiles/maintenanceSettings";
+import { byName } from "../../nodes/byName";
+import { batchSize } from "../upgradeOrder";
 
 /** Hosts that take their turns in the order of their names, `size` at a time. */
 export interface Group {

@@ -1,0 +1,100 @@
+import * as pulumi from "@pulumi/pulumi";
+import type { ClusterPlan } from "../../../config/clusterPlan";
+import { ConfigError } from "../../../config/validation/configError";
+import { encodingMistakes } from "../../../config/validation/files";
+import { checkNetworkChange } from "../../addons/networkChange";
+import { checkPodRanges } from "../../addons/podRanges";
+import { checkServiceProxy } from "../../addons/serviceProxy";
+import { configuredKeys } from "../../adoption/broughtKeys";
+import type { ClusterInputs } from "../clusterInputs";
+import { withoutStandIns } from "../lateAddresses";
+import type { PreviousCluster } from "../previousCluster";
+import type { Findings, LastState, Run } from "../run";
+import { checkVersion } from "../versionSkew";
+import { refuseFailingJoins } from "./failingJoins";
+import { readMachines } from "./machineFacts";
+import { machineRefusals, machineWarnings, reuseRefusals } from "./machines";
+import { checkBroughtKeys, checkManagedAdoption } from "./managedAdoption";
+import { checkMasterReplacement } from "./masterReplacement";
+import { checkRecord } from "./record";
+import { reusedMachines } from "./reusedMachines";
+import { adviceForNewCluster, endpointMessages, summary } from "./summary";
+
+/**
+ * Compares this run with the last state, and says what it does. It opens no connection.
+ * @throws RunError or ConfigError if the run would harm the cluster
+ */
+export async function checkAgainstState(run: Run, last: LastState): Promise<Findings> {
+    const { inputs, plan, cluster, firstMaster } = run;
+    const { applied } = inputs;
+    const { state, previous } = last;
+    const nextRecord = await checkRecord(run, last);
+    if (!last.isRead) {
+        refuseUnreadState(plan);
+        return { machines: await readMachines(inputs, previous, state), nextRecord };
+    }
+    const managing = checkManagedAdoption(inputs, previous);
+    const broughtKeys = checkBroughtKeys(inputs, previous);
+    const upgrade = checkVersion(plan, previous);
+    const machines = await readMachines(inputs, previous, state);
+    const refusals = pulumi.runtime.isDryRun()
+        ? [...reuseRefusals(reusedMachines(plan, previous, machines)), ...machineRefusals(plan, machines)]
+        : [];
+    if (refusals.length > 0) {
+        throw new pulumi.RunError(refusals.join("\n"));
+    }
+    for (const warning of [
+        ...compare(inputs, previous),
+        ...checkMasterReplacement(plan, applied.config, previous, machines),
+        ...machineWarnings(machines),
+    ]) {
+        pulumi.log.warn(warning, cluster);
+    }
+    for (const message of [
+        summary(plan, previous, await firstMaster.hostName()),
+        ...upgrade,
+        ...managing,
+        ...endpointMessages(plan, previous),
+        ...adviceForNewCluster(applied.config, previous),
+    ]) {
+        pulumi.log.info(withoutStandIns(message, inputs.unknown), cluster);
+    }
+    return { machines, broughtKeys, nextRecord };
+}
+
+/** @throws RunError if a run without the state would drop keys from it */
+export function refuseUnreadState(plan: ClusterPlan): void {
+    if (plan.adoption || (plan.adopted && configuredKeys(plan))) {
+        throw new pulumi.RunError(
+            "The state cannot be read, so the keys of the adopted cluster are not known. No host was changed. Try again.",
+        );
+    }
+    if (plan.ssh.hostKeys === "firstUse") {
+        throw new pulumi.RunError(
+            "The state cannot be read, so the host keys that it has are not known. No host was changed. Try again, or configure the keys.",
+        );
+    }
+}
+
+/** Returns the warnings. */
+function compare(
+    { name, plan, manifest, manifests, runner, recovery }: ClusterInputs,
+    previous: PreviousCluster,
+): string[] {
+    const { steps, hasRun, joined, hosts, network } = previous;
+    const ofRunner = runner.takeOver(steps);
+    refuseFailingJoins(plan, previous);
+    const ofManifests = [manifest, ...manifests.values()].flatMap((one) => one?.mistake ?? []);
+    const garbled = hasRun ? [] : [...encodingMistakes(plan), ...ofManifests];
+    if (garbled.length > 0) {
+        throw new ConfigError(garbled, name);
+    }
+    const objects = manifest?.objects ?? [];
+    const hasNodes = !recovery?.isPending && [...joined].some((host) => hosts.get(host)?.role !== "etcd");
+    return [
+        ...checkNetworkChange(plan, objects, network, hasNodes),
+        ...checkPodRanges(plan, objects, !hasRun),
+        ...checkServiceProxy(plan, objects, !hasRun),
+        ...ofRunner,
+    ];
+}

@@ -1,0 +1,82 @@
+import { createHash } from "node:crypto";
+import * as pulumi from "@pulumi/pulumi";
+import { unknownValue } from "@pulumi/pulumi/runtime/rpc";
+import type { ClusterPlan } from "../../../config/clusterPlan";
+import { changeMistakes, changeWarnings, type SettingsRecord, settingsRecord } from "../../../config/settingChanges";
+import { ConfigError } from "../../../config/validation/configError";
+import { irreplaceableOutput } from "../../pulumi/irreplaceable";
+import type { ResourceOutputs } from "../../pulumi/lastOutputs";
+import { nameInUrn } from "../../pulumi/nameInUrn";
+import { resolved } from "../../pulumi/resolved";
+import { type ClusterRecord, stateFormat } from "../clusterRecord";
+import type { LastState, Run } from "../run";
+
+interface Fingerprint {
+    name: string;
+    former?: string;
+    /** Undefined in the preview of a new resource. */
+    present?: string;
+}
+
+/**
+ * Compares the settings, the keys and the cluster's id with those of the last run, and returns the new record.
+ * @throws ConfigError or RunError if one would change that must not
+ */
+export async function checkRecord(run: Run, { state, record }: LastState): Promise<ClusterRecord> {
+    const { plan, cluster } = run;
+    if (record?.settings) {
+        compareSettings(record.settings, plan, cluster);
+    }
+    const all = await Promise.all(
+        run
+            .resourcesSoFar()
+            .filter(irreplaceableOutput)
+            .map((one) => fingerprintOf(one, state, record)),
+    );
+    refuseReplaced(all.filter(({ former, present }) => former !== undefined && former !== present));
+    // A saved plan must have each name that the run records.
+    const ofNew = pulumi.runtime.isDryRun() ? unknownValue : undefined;
+    const entries = all.flatMap(({ name, present = ofNew }) => (present ? [[name, present]] : []));
+    return { format: stateFormat, fingerprints: Object.fromEntries(entries), settings: settingsRecord(plan) };
+}
+
+function compareSettings(previous: SettingsRecord, plan: ClusterPlan, cluster: pulumi.Resource): void {
+    const mistakes = changeMistakes(previous, plan);
+    if (mistakes.length > 0) {
+        throw new ConfigError(mistakes);
+    }
+    for (const warning of changeWarnings(previous, plan)) {
+        pulumi.log.warn(warning, cluster);
+    }
+}
+
+async function fingerprintOf(
+    resource: pulumi.Resource,
+    state: ResourceOutputs,
+    record: ClusterRecord | undefined,
+): Promise<Fingerprint> {
+    const property = irreplaceableOutput(resource) as string;
+    const outputs = resource as unknown as Record<string, pulumi.Output<string>>;
+    const [urn, id, value] = await Promise.all([outputs.urn, outputs.id, outputs[property]].map(resolved));
+    const name = nameInUrn(urn);
+    // States before version 0.3.0 have no record.
+    const former = record?.fingerprints[name] ?? digestOf(state[urn]?.outputs?.[property]);
+    // The preview of an update knows the resource's id, but may not know its outputs.
+    return { name, former, present: digestOf(value) ?? (id ? former : undefined) };
+}
+
+function digestOf(value: unknown): string | undefined {
+    return typeof value === "string" ? createHash("sha256").update(value).digest("hex").slice(0, 32) : undefined;
+}
+
+function refuseReplaced(replaced: Fingerprint[]): void {
+    if (replaced.length > 0) {
+        throw new pulumi.RunError(
+            [
+                `The cluster cannot work with a new ${replaced.map(({ name }) => name).join(", ")}: its hosts and data need the present one. No host was changed.`,
+                "Run 'pulumi up' without --replace, after 'pulumi state untaint' if the resource is tainted.",
+                "If this message stays, the state has lost the value: restore an earlier state with 'pulumi stack import' (docs/deletion.md), or finish 'pulumi destroy'. Without an earlier state, see docs/lost-state.md.",
+            ].join("\n"),
+        );
+    }
+}

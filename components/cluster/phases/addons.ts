@@ -1,0 +1,36 @@
+import { Addons } from "../../addons/addons";
+import type { JoiningMaster } from "../../nodes/joiningMaster";
+import type { Rollout } from "../../nodes/rollout";
+import type { Worker } from "../../nodes/worker";
+import type { HostStep } from "../../ssh/hostStep";
+import type { Run } from "../run";
+import type { SharedResources } from "./sharedResources";
+
+/** Each add-on waits for those of these steps that it needs. */
+export interface StepsBeforeAddons {
+    initialized: HostStep;
+    granted: HostStep;
+    updated: Rollout<JoiningMaster>;
+    allJoined: Rollout<JoiningMaster | Worker>;
+}
+
+/** Installs the pod network and then the user's add-ons, and labels the nodes. */
+export function installAddons(
+    { inputs, cluster, checked, work, anyMaster }: Run,
+    { kubeconfig, wholeCluster, machines }: SharedResources,
+    { initialized, granted, updated, allJoined }: StepsBeforeAddons,
+): Addons {
+    const { name, plan, manifest, manifests, values } = inputs;
+    const steps = {
+        initialized,
+        granted,
+        prepared: updated.map(({ prepared }) => prepared),
+        reconciled: updated.all,
+        nodes: allJoined.map(({ config }, joined) => ({ ...config, joined })),
+    };
+    return new Addons(
+        `${name}-addons`,
+        { plan, manifest, manifests, values, checked, work, anyMaster, kubeconfig, wholeCluster, machines, ...steps },
+        { parent: cluster },
+    );
+}

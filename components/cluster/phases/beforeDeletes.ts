@@ -1,0 +1,44 @@
+import * as pulumi from "@pulumi/pulumi";
+import { requireNoFailure } from "../../pulumi/failedResources";
+import { leavingHosts, type PreviousCluster } from "../previousCluster";
+import type { Run } from "../run";
+import { someNames } from "../someNames";
+import type { Drains } from "./drains";
+
+type Resources = pulumi.Resource[] | Promise<pulumi.Resource[]>;
+
+/**
+ * Lets the program work when all resources have succeeded, and the workloads of all drained nodes run again. Pulumi deletes
+ * nothing before the program has succeeded, so an error keeps every host. The work has no resources: any master will do for it,
+ * and a delete has only the inputs of an earlier run.
+ * @param after all resources of the cluster
+ * @param last does not run in a preview
+ */
+export function beforeDeletes(
+    run: Run,
+    { waits, recorded }: Drains,
+    after: Resources[],
+    last: (previous: PreviousCluster) => Promise<void>,
+): Promise<void> {
+    const resources = run.work.start(Promise.all(after));
+    return run.afterChecks(async ({ previous }) => {
+        const drains = await recorded;
+        if (!run.work.mayConnect) {
+            return drains.end(true);
+        }
+        const hasSucceeded = await run.work.mayFollow((await resources).flat());
+        await waits.finished();
+        drains.end(hasSucceeded);
+        requireNoFailure();
+        return hasSucceeded ? last(previous) : refuseLeaving(leavingHosts(run.plan, previous).map(({ name }) => name));
+    });
+}
+
+/** For steps that did not run, although no failure is known: `--target`, or a machine of a program in another language. */
+function refuseLeaving(hosts: string[]): void {
+    if (hosts.length > 0) {
+        throw new pulumi.RunError(
+            `No host leaves, because steps of this run have failed or were left out. To remove ${someNames(hosts)}, run 'pulumi up' again, without --target or --exclude.`,
+        );
+    }
+}

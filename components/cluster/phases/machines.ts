@@ -1,0 +1,46 @@
+import * as pulumi from "@pulumi/pulumi";
+import { fingerprint, type HostKey, parseHostKey } from "../../../config/schema/hostKey";
+import { Machine } from "../../machines/machine";
+import { needsNewHostKey, notKnown } from "../../machines/machineRecord";
+import type { Connection } from "../../ssh/connection";
+import { bootSeconds, shownHostKey } from "../../ssh/firstContact";
+import { hostsWithMachines } from "../checks/machineFacts";
+import type { CheckedState, Run } from "../run";
+
+/** Returns the machines by the names of their hosts. The host keys that are trusted on first use come from their records. */
+export function createMachines(run: Run): Map<string, Machine> {
+    const { inputs, work } = run;
+    inputs.access.firstUse.readFrom((owner, to) =>
+        run.afterChecks(async (checked) => recordedKey(owner, checked) ?? readKey(owner, to, run)),
+    );
+    return new Map(
+        hostsWithMachines(inputs).map(({ name }, index) => {
+            const facts = run.afterChecks(({ machines }) => machines[index]);
+            return [name, new Machine(inputs.name, name, facts, inputs.access, work)];
+        }),
+    );
+}
+
+function recordedKey(owner: string, { machines, previous }: CheckedState): string | undefined {
+    if (machines.some((machine) => machine.name === owner && needsNewHostKey(machine))) {
+        return undefined;
+    }
+    return [...previous.machines.values()].find(({ hostKeys }) => hostKeys?.[owner])?.hostKeys?.[owner];
+}
+
+async function readKey(owner: string, to: Connection, { work, cluster }: Run): Promise<string | undefined> {
+    if (!work.mayConnect) {
+        // Mocks outside a preview need a value. No host has this one.
+        return pulumi.runtime.isDryRun() ? undefined : notKnown;
+    }
+    const key = await shownHostKey(to, bootSeconds, cluster).catch(({ message }: Error) => {
+        throw new pulumi.RunError(
+            `The host key of ${owner} at ${to.host} cannot be read: ${message}. Check that its sshd runs and can be reached, or set its hostKey. Then run 'pulumi up' again.`,
+        );
+    });
+    pulumi.log.info(
+        `Trusts the host key of ${owner} from now on: ${fingerprint(parseHostKey(key) as HostKey)}`,
+        cluster,
+    );
+    return key;
+}

@@ -1,0 +1,56 @@
+import type * as pulumi from "@pulumi/pulumi";
+import type { ClusterContext } from "../../nodes/clusterContext";
+import { watchHosts } from "../../nodes/hostStates";
+import { UpgradeGates } from "../../nodes/upgradeGates";
+import { encryptionKeys } from "../../pki/encryptionKeys";
+import { Pki } from "../../pki/pki";
+import type { HostStep } from "../../ssh/hostStep";
+import type { RolloutWaits } from "../../workloads/rolloutWaits";
+import { Adoption } from "../adoption";
+import type { Run } from "../run";
+import { createMachines } from "./machines";
+
+/** What the components of all hosts share. */
+export interface SharedResources extends ClusterContext {
+    /** The administrator's, a secret. */
+    kubeconfig: pulumi.Output<string>;
+    /** Only in an adopted cluster: the steps that fail if something prevents the adoption. */
+    inspected?: HostStep[];
+}
+
+/**
+ * Creates the PKI and the encryption keys, or reads those of an adopted or recovered cluster.
+ * @param passed no step runs before it
+ */
+export function createSharedResources(run: Run, waits: RolloutWaits, passed: Promise<void>): SharedResources {
+    const { name, plan, access, recovery, etcdClientKey } = run.inputs;
+    const { cluster: parent, firstMaster, runner } = run;
+    const child = { parent };
+    // Every step needs the id.
+    const clusterId = firstMaster.id.result.apply((id) => passed.then(() => id));
+    const forSteps = { cluster: name, clusterId, plan, access, runner };
+    const adoption = plan.adopted ? new Adoption(`${name}-adoption`, forSteps, child) : undefined;
+    const importFrom = plan.adoption ? { checked: passed } : adoption?.source;
+    const former = { recovered: recovery?.pki(plan.pki.generation, parent), recoveredUntil: recovery?.facts.until };
+    const pki = new Pki(`${name}-pki`, { plan, etcdClientKey, importFrom, ...former }, child);
+    const kubeconfig = pki.adminKubeconfig(plan.endpoint);
+    return {
+        ...forSteps,
+        isRecovered: recovery !== undefined,
+        wholeCluster: firstMaster.id,
+        inspected: adoption?.inspected,
+        waits,
+        pki,
+        kubeconfig,
+        gates: new UpgradeGates(name, plan, kubeconfig, child),
+        machines: createMachines(run),
+        repairs: watchHosts(name, plan, access, child),
+        encryption: encryptionKeys(
+            name,
+            plan,
+            child,
+            (generation) => recovery?.encryptionKey(generation, parent),
+            run.afterChecks(({ broughtKeys }) => broughtKeys),
+        ),
+    };
+}

@@ -1,0 +1,104 @@
+import * as pulumi from "@pulumi/pulumi";
+import type { ClusterPlan } from "../../config/clusterPlan";
+import { type DeliveredFile, stepInput } from "../hostFiles/delivery";
+import type { BroughtKeys } from "../hostFiles/encryptionConfiguration";
+import type { MachineFacts } from "../machines/machineRecord";
+import { lastResourceOutputs, type ResourceOutputs } from "../pulumi/lastOutputs";
+import { ProgramWork } from "../pulumi/programWork";
+import { resolved } from "../pulumi/resolved";
+import { AnyMaster } from "../ssh/anyMaster";
+import { runStep } from "../ssh/hostScripts";
+import type { HostCommand } from "../ssh/runOnHosts";
+import type { StepRunner } from "../ssh/stepRunner";
+import type { ClusterInputs } from "./clusterInputs";
+import { type ClusterRecord, recordIn } from "./clusterRecord";
+import type { FirstMaster } from "./firstMaster";
+import { type PreviousCluster, previousCluster } from "./previousCluster";
+
+/** What the last run has left. */
+export interface LastState {
+    /** If not, the other fields are those of a new cluster. */
+    isRead: boolean;
+    /** Of the whole stack. */
+    state: ResourceOutputs;
+    previous: PreviousCluster;
+    record?: ClusterRecord;
+}
+
+/** What the checks have found out. */
+export interface Findings {
+    machines: MachineFacts[];
+    broughtKeys?: BroughtKeys;
+    /** For the next run. */
+    nextRecord: ClusterRecord;
+}
+
+export type CheckedState = LastState & Findings;
+
+/**
+ * One `pulumi up` or preview of one cluster. It has the last state and the runner of the steps, and all work that the program
+ * does itself begins here.
+ */
+export class Run {
+    readonly plan: ClusterPlan;
+    readonly work: ProgramWork = new ProgramWork();
+    /** Use it only if `work.mayConnect`. */
+    readonly anyMaster: AnyMaster;
+    /** Every step waits for this. It rejects if the run would harm the cluster. */
+    readonly checked: Promise<CheckedState>;
+    readonly runner: StepRunner;
+
+    /**
+     * @param cluster the component, which gets the messages
+     * @param resources the list to which each resource of the cluster is added
+     * @param firstMaster has the cluster's id
+     * @param check runs after the cluster's constructor has returned
+     */
+    constructor(
+        readonly inputs: ClusterInputs,
+        readonly cluster: pulumi.Resource,
+        private readonly resources: readonly pulumi.Resource[],
+        readonly firstMaster: FirstMaster,
+        check: (run: Run, last: LastState) => Promise<Findings>,
+    ) {
+        this.plan = inputs.plan;
+        this.anyMaster = new AnyMaster(
+            this.plan.masters.map(({ name }) => name),
+            inputs.access,
+        );
+        const checked = this.readState().then(async (last) => ({ ...last, ...(await check(this, last)) }));
+        this.checked = this.work.start(checked);
+        this.runner = inputs.runner.forSteps(this.afterChecks(({ state }) => state));
+    }
+
+    /** Starts work of the program once the checks have passed. A resource or an output must wait for the result. */
+    afterChecks<Result>(work: (checked: CheckedState) => Result | Promise<Result>): Promise<Result> {
+        return this.work.start(this.checked.then(work));
+    }
+
+    /** The resources of the cluster that are registered by now. */
+    resourcesSoFar(): pulumi.Resource[] {
+        return [...this.resources];
+    }
+
+    /** For `anyMaster`: runs a script of hosts/steps without a resource. @param script its name and its arguments */
+    async scriptCommand(script: string, files: DeliveredFile[] = []): Promise<HostCommand> {
+        return { command: runStep(script), stdin: stepInput(await resolved(this.firstMaster.id.result), files) };
+    }
+
+    /** @throws RunError if a newer version has written the state */
+    private async readState(): Promise<LastState> {
+        const { name, recovery } = this.inputs;
+        const state = await lastResourceOutputs().catch(({ message }: Error): undefined => {
+            const warning =
+                "The state cannot be read, so only the hosts guard against replaced keys and a change of the runner";
+            pulumi.log.warn(`${warning}: ${message}`, this.cluster);
+        });
+        if (!state) {
+            return { isRead: false, state: {}, previous: previousCluster({}, name) };
+        }
+        const record = recordIn(state[await resolved(this.cluster.urn)]?.outputs);
+        const previous = previousCluster(state, name, await resolved(this.firstMaster.id.result));
+        return { isRead: true, state, previous: recovery?.complete(previous) ?? previous, record };
+    }
+}

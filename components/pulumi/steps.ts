@@ -1,0 +1,200 @@
+/**
+ * Every step that is a resource. A step runs scripts of hosts/steps on one host, and `Host.register` turns its row into
+ * the resource. The keys are the ends of the resources' names, and so part of URNs: never change them.
+ */
+
+export type Role = "master" | "worker" | "etcd" | "load-balancer";
+
+export interface Step {
+    /** The hosts that run it, and so need its scripts. */
+    on: readonly Role[];
+    /** Script that runs when the resource is created. Without `update`, the step runs once. */
+    create?: string;
+    /** Script that runs whenever the step's arguments or files change. */
+    update?: string;
+    /** Script that runs when the resource is deleted. */
+    delete?: string;
+    /** The resource that keeps a replacement from running `delete` (hosts/lib/core/hold.sh). Default: the step's name and "-hold". */
+    hold?: "hold" | "leave-hold" | "none";
+    /** `delete` does not run if the host's join is deleted too, or the whole cluster. */
+    deletedWith?: "join" | "cluster";
+    /** `delete` also runs if `create` has failed. */
+    deletesFailed?: boolean;
+    /** It brings the scripts for all later steps. */
+    deliversScripts?: boolean;
+    /** Afterwards the host is a member. An update only checks that it still is. */
+    joins?: boolean;
+    /** It takes the host that it is named after out of the cluster. */
+    removesHost?: boolean;
+    /** In a recovered cluster, `update` also runs when the resource is created: the lost stack may not have applied everything. */
+    runsAfterRecovery?: boolean;
+    /** It does not run again when `drift` finds changes by hand. */
+    ignoresDrift?: boolean;
+    /** Its parent is the cluster or the external etcd, and not the component of its host. */
+    outsideComponent?: boolean;
+    /** What follows the key in the name, if a host has several: "rejoin-2", "peer-192.0.2.8". */
+    suffix?: "number" | "address";
+    /** The step whose place it takes, and whose name its resource has. */
+    insteadOf?: string;
+}
+
+const masters = ["master"] as const;
+const workers = ["worker"] as const;
+const nodes = ["master", "worker"] as const;
+const etcd = ["etcd"] as const;
+const balancers = ["load-balancer"] as const;
+
+/** Their resources are called CLUSTER-HOST-KEY. */
+export const hostSteps = {
+    // A node's life.
+
+    /** Installs containerd, kubelet and kubeadm. Its delete wipes the host. */
+    host: { on: nodes, create: "prepare", update: "prepare", delete: "reset", hold: "hold", deliversScripts: true },
+    /** Puts the next version beside the running one. */
+    stage: { on: masters, update: "stage", runsAfterRecovery: true, ignoresDrift: true },
+    /** Gives a running node the configured version, settings and certificates. Its delete takes the node out of the cluster. */
+    node: {
+        on: nodes,
+        update: "maintain",
+        delete: "leave",
+        hold: "leave-hold",
+        deletedWith: "cluster",
+        runsAfterRecovery: true,
+    },
+    /** Runs `kubeadm join`. */
+    join: { on: nodes, create: "join", joins: true },
+    /** Fails if `reset: true` has wiped a host whose join is in the state. */
+    "check-join": { on: [...nodes, ...etcd], create: "check-join", update: "check-join" },
+    /** For `drained: true`. A drain that fails cordons the node, too. */
+    drain: {
+        on: nodes,
+        create: "drain",
+        update: "drain",
+        delete: "uncordon",
+        deletedWith: "join",
+        deletesFailed: true,
+    },
+
+    // Lost hosts and new disks. Another host runs `forget`.
+
+    forget: { on: masters, create: "forget", removesHost: true },
+    "forget-etcd": { on: etcd, create: "forget-etcd", insteadOf: "forget" },
+    /** A revoked host may have been removed as a lost one. The other name makes the script run again. */
+    revoke: { on: masters, create: "forget", removesHost: true },
+    "revoke-again": { on: masters, create: "forget" },
+    /** Asks a changed machine whether it still has its disk. Such a machine may lack the scripts, so it needs none. */
+    "check-machine": { on: [...nodes, ...etcd] },
+    /** These two run once for each new disk. They have no delete, so nothing of the former machine reaches the new one. */
+    "forget-former": { on: masters, create: "forget", suffix: "number" },
+    rejoin: { on: workers, create: "join", suffix: "number" },
+
+    // etcd.
+
+    prepare: { on: etcd, create: "prepare", update: "prepare", deliversScripts: true },
+    "maintain-etcd": { on: etcd, create: "maintain-etcd", update: "maintain-etcd" },
+    "join-etcd": { on: etcd, create: "join-etcd", joins: true },
+    "leave-etcd": { on: etcd, delete: "leave-etcd", hold: "leave-hold", deletedWith: "cluster" },
+    reset: { on: etcd, delete: "reset", hold: "hold" },
+    /** Fails if a master cannot use an etcd on other hosts. */
+    "check-etcd": { on: masters, create: "check-etcd", update: "check-etcd" },
+    /** Tells an API server the members of an external etcd. */
+    "etcd-endpoints": { on: masters, create: "etcd-endpoints", update: "etcd-endpoints", outsideComponent: true },
+    "store-snapshots": {
+        on: [...masters, ...etcd],
+        create: "store-snapshots",
+        update: "store-snapshots",
+        delete: "forget-snapshot-store",
+        deletedWith: "join",
+        outsideComponent: true,
+    },
+
+    // Load balancers.
+
+    "install-load-balancer": {
+        on: balancers,
+        create: "install-load-balancer",
+        update: "install-load-balancer",
+        delete: "remove-load-balancer",
+        hold: "hold",
+        deliversScripts: true,
+    },
+    /** Forwards to the master that initializes. Once masters have joined, the host ignores it. */
+    "first-back-end": { on: balancers, create: "first-back-end", update: "first-back-end" },
+    /** Checks, before anything changes, whether the hosts that leave can do so. */
+    departures: { on: balancers, create: "departures", update: "departures" },
+    /** Forwards to all masters. */
+    "back-ends": { on: balancers, create: "back-ends", update: "back-ends" },
+    /** Accepts the VRRP packets of another load balancer. */
+    peer: {
+        on: balancers,
+        create: "add-peer",
+        update: "add-peer",
+        delete: "remove-peer",
+        suffix: "address",
+        ignoresDrift: true,
+    },
+    "virtual-ip": {
+        on: balancers,
+        create: "virtual-ip",
+        update: "virtual-ip",
+        delete: "leave-virtual-ip",
+        deletedWith: "cluster",
+        deletesFailed: true,
+        suffix: "address",
+    },
+
+    // A host's turn in a round of maintenance. A reboot ends the connection, so `patch` requests it, and `resume` logs in again.
+
+    patch: { on: [...nodes, ...etcd, ...balancers], create: "patch", update: "patch", ignoresDrift: true },
+    resume: { on: [...nodes, ...etcd, ...balancers], create: "resume", update: "resume", ignoresDrift: true },
+
+    // Adoption.
+
+    /** Fails if something prevents the adoption. */
+    inspect: { on: masters, create: "inspect", deliversScripts: true },
+    /** Upgrades containerd 1.x. */
+    containerd: { on: nodes, create: "maintain" },
+} as const satisfies Record<string, Step>;
+
+/** These change the whole cluster, from one host. They outlive that host, so their resources are called CLUSTER-KEY. */
+export const clusterSteps = {
+    /** Runs `kubeadm init`. */
+    "first-master-found": { on: masters, create: "found" },
+    /** With the same name, no later configuration initializes a cluster that exists. */
+    adopt: { on: masters, create: "adopt", insteadOf: "first-master-found" },
+    /** Starts the first member of an external etcd. */
+    "etcd-found": { on: etcd, create: "found-etcd" },
+    "pki-source-read": { on: masters, create: "read-pki" },
+    access: { on: masters, create: "grant-access", update: "grant-access" },
+    /** Updates CoreDNS and kube-proxy. */
+    "kubeadm-addons": { on: masters, update: "follow-addons", runsAfterRecovery: true },
+    "pki-spread-trust": { on: masters, create: "spread-trust", update: "spread-trust" },
+    encryption: { on: masters, create: "encrypt-again", update: "encrypt-again" },
+    "deletion-guard": { on: masters, delete: "refuse-deletion", hold: "none" },
+} as const satisfies Record<string, Step>;
+
+export type HostStepName = keyof typeof hostSteps;
+export type ClusterStepName = keyof typeof clusterSteps;
+export type StepName = HostStepName | ClusterStepName;
+
+export const steps: Record<StepName, Step> = { ...hostSteps, ...clusterSteps };
+
+export function hostStepsWhere(matches: (step: Step) => boolean | undefined): HostStepName[] {
+    return (Object.keys(hostSteps) as HostStepName[]).filter((name) => matches(steps[name]));
+}
+
+/** The scripts that the steps run on hosts of this role. */
+export function scriptsOn(role: Role): string[] {
+    const own = Object.values(steps).filter(({ on }) => on.includes(role));
+    return [...new Set(own.flatMap((step) => [step.create, step.update, step.delete].flatMap((one) => one ?? [])))];
+}
+
+/** The steps whose delete connects to a host of this role when it is removed. */
+export function deletesOn(role: Role): HostStepName[] {
+    return hostStepsWhere((step) => step.on.includes(role) && step.delete !== undefined && step.deletedWith !== "join");
+}
+
+/** Reads a step's arguments back from the `update` that a state or a plan has for its resource. */
+export function storedArguments(name: StepName, update: string | undefined): string[] {
+    return update?.split(`/step ${steps[name].update} `)[1]?.split(" ") ?? [];
+}

@@ -1,0 +1,94 @@
+import { strict as assert } from "node:assert";
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import * as pulumi from "@pulumi/pulumi";
+import { resolved } from "../../../components/pulumi/resolved";
+import { deletesOn, scriptsOn, steps, storedArguments } from "../../../components/pulumi/steps";
+import { Host } from "../../../components/ssh/host";
+import { allScripts } from "../../../components/ssh/hostScripts";
+import { projectFolder } from "../../../toolchain/projectState";
+
+const roles = ["master", "worker", "etcd", "load-balancer"] as const;
+const lib = join(projectFolder, "hosts", "lib");
+
+describe("the table of steps", () => {
+    const scripts = [...new Set(roles.flatMap(scriptsOn))];
+    /** Returns the scripts for which this condition of hosts/lib/core/cluster-id.sh holds. */
+    const scriptsWhere = (condition: string) => {
+        const program = `. "$STEP_LIB/core/cluster-id.sh"
+            is_meant_for_load_balancer() { true; }
+            carries_other_cluster_id() { true; }
+            for STEP_NAME; do if ${condition}; then echo "$STEP_NAME"; fi; done`;
+        const options = { env: { ...process.env, STEP_LIB: lib }, encoding: "utf8" as const };
+        return new Set(execFileSync("bash", ["-c", program, "-", ...scripts], options).match(/\S+/g));
+    };
+
+    it("names only scripts that exist", () => {
+        assert.deepEqual(
+            scripts.filter((name) => !allScripts().includes(`steps/${name}.sh`)),
+            [],
+        );
+    });
+
+    it("has the same scripts for load balancers as role_of_step", () => {
+        assert.deepEqual(scriptsWhere('[ "$(cluster_id_role)" = load-balancer ]'), new Set(scriptsOn("load-balancer")));
+    });
+
+    it("has the same deletes as leaves_other_cluster_alone", () => {
+        const deletes = roles.flatMap(deletesOn).map((name) => steps[name].delete);
+        assert.deepEqual(scriptsWhere("leaves_other_cluster_alone"), new Set(deletes));
+    });
+
+    it("has the same holds of whole hosts as note_configured_host", () => {
+        const text = readFileSync(join(lib, "core", "hold.sh"), "utf8");
+        for (const role of ["worker", "load-balancer"] as const) {
+            const own = Object.values(steps).filter(({ on }) => on.includes(role));
+            const first = own.find(({ deliversScripts }) => deliversScripts);
+            const held = own.filter(({ hold }) => hold).map((step) => step.delete);
+            assert.match(text, new RegExp(`${first.create}\\) deletes='?${held.sort().join(" ")}'? ;;`));
+        }
+    });
+});
+
+describe("a host", () => {
+    const files = [{ path: "/etc/a", mode: "0644", content: "b\n" }];
+    const calls = async (register, isRecovered = false) => {
+        await pulumi.runtime.setMocks({ call: () => ({}), newResource: () => ({ id: "", state: {} }) });
+        const found = [];
+        const access = { connection: () => ({ host: "192.0.2.1" }), elevation: () => ({ how: "passwordless" }) };
+        const runner = (name, args) => void found.push({ name, ...args });
+        register(new Host("m1", { cluster: "c", access, runner, isRecovered, repairs: pulumi.output(2) } as never));
+        return JSON.parse(JSON.stringify(await resolved(found)));
+    };
+
+    it("writes commands from which the arguments can be read back", async () => {
+        const [{ update }] = await calls((host) => host.register("encryption", { args: ["2-decrypt", "secrets"] }, {}));
+        assert.deepEqual(storedArguments("encryption", update), ["2-decrypt", "secrets"]);
+        assert.deepEqual(storedArguments("encryption", undefined), []);
+    });
+
+    it("runs an update for a new resource only in a recovered cluster", async () => {
+        const stage = (host) => host.register("stage", { args: ["1.37.2"] }, {});
+        const [[usual], [recovered]] = [await calls(stage), await calls(stage, true)];
+        assert.deepEqual([usual.create, recovered.create], [undefined, usual.update]);
+    });
+
+    // Programs may call these.
+    const released = {
+        prepare: (host) => host.firstStep("prepare", files, {}),
+        inspect: (host) => host.firstStepOnce("inspect", files, {}),
+        drain: (host) => host.step("drain", files, { delete: "uncordon", deletesFailed: true }),
+        access: (host) => host.stepNamed("c-access", "grant-access", files, {}),
+        join: (host) => host.stepOnce("c-m1-join", "join", files, { joins: true }),
+        node: (host) => host.lastStep("leave", files, { resource: "node", update: "maintain" }),
+        stage: (host) => host.stepOfLiving("c-m1-stage", "stage", {}),
+    };
+    for (const [name, register] of Object.entries(released)) {
+        it(`registers the same as the row ${name} with a method of earlier versions`, async () => {
+            const byRow = await calls((host) => host.register(name, name === "stage" ? {} : { files }, {}));
+            // The caller of lastStep has always registered the hold.
+            assert.deepEqual(await calls(register), name === "node" ? byRow.slice(0, 1) : byRow);
+        });
+    }
+});
