@@ -176,7 +176,7 @@ async function firstWilling(piece: Piece, run: Run, turn?: Promise<unknown>): Pr
             }
             refusals.push(`${source.title}: ${error.message}`);
             appendFileSync(log, `${refusals.at(-1)}\n`);
-            if (error instanceof Unreachable) {
+            if (error instanceof Unreachable && source !== piece.sources.at(-1)) {
                 run.say("Official downloads are unreachable from this machine, so the programs are built from source.");
             } else if (!(error instanceof NotInstalled)) {
                 run.say(`${titleOf(piece)}: ${refusals.at(-1)}`);

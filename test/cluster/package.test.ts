@@ -10,7 +10,6 @@ import { ensure } from "../../toolchain/ensure";
 import { goCommand } from "../../toolchain/go";
 import { pieceFolder } from "../../toolchain/locate";
 import { projectFolder } from "../../toolchain/projectState";
-import { installNpmPackage } from "../support/engine/npmPackage";
 import { TestStack } from "../support/engine/stack";
 import { LabCluster } from "../support/lab/labCluster";
 
@@ -60,46 +59,16 @@ describe("program with machines and a cluster (examples/machines) @long", functi
     });
 });
 
-/** Gives the stack its own Pulumi home, with copies of the plugins, and returns its folder. */
-function ownHome(stack: TestStack): string {
-    const home = join(stack.folder, "home");
-    cpSync(join(pulumiHome(), "plugins"), join(home, "plugins"), { recursive: true, verbatimSymlinks: true });
-    stack.variables.PULUMI_HOME = home;
-    return home;
-}
-
 /** Makes the plugin's archive and installs it, in a Pulumi home of the stack's own. */
 function installPlugin(stack: TestStack): void {
     execFileSync("npm", ["run", "--silent", "package"], { cwd: projectFolder });
-    ownHome(stack);
+    const home = join(stack.folder, "home");
+    cpSync(join(pulumiHome(), "plugins"), join(home, "plugins"), { recursive: true, verbatimSymlinks: true });
+    stack.variables.PULUMI_HOME = home;
     const archive = `pulumi-resource-kubeadm-ha-v${version}-linux-amd64.tar.gz`;
     const install = ["plugin", "install", "resource", "kubeadm-ha", version, "--file"];
     execFileSync("pulumi", [...install, join(projectFolder, "dist", archive)], { env: stack.environment() });
 }
-
-describe("program with instances in OpenStack (examples/openstack) @long", function () {
-    this.timeout(1_200_000);
-
-    let stack: TestStack;
-    before(async () => {
-        await ensure("openstack-plugin");
-        stack = new TestStack("openstack", "examples/openstack");
-        installNpmPackage(stack);
-        stack.variables.OS_AUTH_URL = "https://openstack.invalid:5000/v3"; // a preview of new instances does not use it
-        const plugins = join(ownHome(stack), "plugins", `resource-openstack-v3.15.2`);
-        cpSync(pieceFolder("openstack-plugin"), plugins, { recursive: true });
-    });
-    after(() => stack?.remove());
-
-    it("plans the instances and the cluster on them", () => {
-        const tsc = join(projectFolder, "node_modules", ".bin", "tsc");
-        execFileSync(tsc, ["--noEmit", "--project", stack.programFolder], { stdio: "inherit" });
-        const names = stack.plan().map(({ name }) => name);
-        for (const name of ["m3", "prod-m3-join", "prod-w2-join"]) {
-            assert.ok(names.includes(name), `${name} is not in ${names}`);
-        }
-    });
-});
 
 describe("SDKs of the Pulumi package @long", function () {
     this.timeout(600_000);

@@ -7,7 +7,7 @@ import { installNpmPackage } from "../support/engine/npmPackage";
 import { makeProject } from "../support/engine/projects";
 
 /**
- * Runs edited.js, and prints a `Plan`. Every machine gets the ID that it had in other runs.
+ * Runs edited.js, and prints a `Plan`. Every machine gets the ID and the host key that it had in other runs.
  * Proxmox reports the MAC address in the network device: bpg/terraform-provider-proxmox, `ReadNetworkDeviceObjects`.
  */
 const onMocks = `
@@ -15,11 +15,18 @@ const { output, runtime } = require("@pulumi/pulumi");
 const { KubeadmCluster } = require("kubeadm-ha");
 const plan = { names: [], machines: {} };
 let count = 0;
+const hostKey = (name) => {
+    const bytes = require("node:crypto").createHash("sha256").update(name).digest();
+    const blob = Buffer.concat([Buffer.from("AAAAC3NzaC1lZDI1NTE5AAAAIA==", "base64"), bytes]);
+    return { privateKeyOpenssh: "private", publicKeyOpenssh: "ssh-ed25519 " + blob.toString("base64") + "\\n" };
+};
 const newResource = ({ type, name, inputs }) => {
     plan.names.push(name);
     const ofHetzner = type.startsWith("hcloud:") && { ipv4Address: "192.0.2." + ++count };
     const ofProxmox = type.startsWith("proxmoxve:") && { networkDevices: [{ macAddress: process.env.MAC }] };
-    return { id: name, state: { ...inputs, ...ofHetzner, ...ofProxmox } };
+    const ofOpenstack = type.startsWith("openstack:") && { accessIpV4: "192.0.2." + ++count };
+    const ofHostKey = name.endsWith("-host-key") && hostKey(name);
+    return { id: name, state: { ...inputs, ...ofHetzner, ...ofProxmox, ...ofOpenstack, ...ofHostKey } };
 };
 const create = KubeadmCluster.create.bind(KubeadmCluster);
 KubeadmCluster.create = (name, args) => {
@@ -29,7 +36,7 @@ KubeadmCluster.create = (name, args) => {
 runtime.setAllConfig({ "example:publicKey": "ssh-ed25519 AAAA" });
 const program = async () => {
     runtime.registerStackTransformation(({ type, name, props, opts }) => {
-        if (/^(hcloud|proxmoxve):/.test(type)) {
+        if (/^(hcloud|openstack|proxmoxve):/.test(type)) {
             const compared = Object.entries(props).filter(([key]) => !opts.ignoreChanges?.includes(key));
             plan.machines[name] = { inputs: props, compared: Object.fromEntries(compared) };
         }
@@ -51,6 +58,10 @@ interface Plan {
 /** Edits that stop or replace a machine if the provider sees them. */
 const edits: Record<string, Record<string, [string, string]>> = {
     hetzner: { "a resize": ['"cx23"', '"cx33"'], "a new key": ['["ops"]', '["ops", "new"]'] },
+    openstack: {
+        "a new image": ['"debian-13-generic-amd64"', '"debian-14-generic-amd64"'],
+        "a new key": ['"ops"', '"new"'],
+    },
     proxmox: {
         "more cores": ["cores: 2", "cores: 4"],
         "more memory": ["dedicated: 4096", "dedicated: 8192"],
@@ -59,7 +70,10 @@ const edits: Record<string, Record<string, [string, string]>> = {
 };
 
 /** No suite has this test, because it downloads the providers' SDKs. */
-for (const name of ["hetzner", "proxmox"]) {
+for (const name of Object.keys(edits)) {
+    // The OpenStack example has no generations of machines.
+    const suffix = name === "openstack" ? "" : "-g1";
+
     describe(`examples/${name}`, function () {
         this.timeout(600_000);
 
@@ -85,7 +99,12 @@ for (const name of ["hetzner", "proxmox"]) {
         }
 
         it("fits the types of its SDK, and plans its machines and their cluster on mocks", () => {
-            for (const wanted of ["m3-g1", "prod-lb-machine", "prod-m3-g1-join", "prod-w2-g1-check-machine"]) {
+            for (const wanted of [
+                `m3${suffix}`,
+                "prod-lb-machine",
+                `prod-m3${suffix}-join`,
+                `prod-w2${suffix}-check-machine`,
+            ]) {
                 assert.ok(first.names.includes(wanted), `${wanted} is not in ${first.names}`);
             }
         });
@@ -93,7 +112,7 @@ for (const name of ["hetzner", "proxmox"]) {
         for (const [title, edit] of Object.entries(edits[name])) {
             it(`gives ${title} only to new machines`, () => {
                 const { machines } = planWith(edit);
-                for (const machine of ["lb", "m1-g1", "w1-g1"]) {
+                for (const machine of ["lb", `m1${suffix}`, `w1${suffix}`]) {
                     assert.notDeepEqual(machines[machine].inputs, first.machines[machine].inputs);
                     assert.deepEqual(machines[machine].compared, first.machines[machine].compared);
                 }

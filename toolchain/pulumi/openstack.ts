@@ -1,32 +1,24 @@
-import { join } from "node:path";
-import { buildGoProgram } from "../goBuild";
+import { goArchitecture } from "../go";
+import { unpackPublished } from "../officialDownload";
 import type { Piece } from "../piece";
 
-const program = "pulumi-resource-openstack";
+const version = "3.15.2";
+const release = `https://github.com/pulumi/pulumi-openstack/releases/download/v${version}`;
 
-/**
- * The plugin for examples/openstack, to preview it without internet: the Terraform provider behind the Pulumi bridge,
- * with the only resource that the example needs.
- */
+/** The plugin for examples/openstack. No test needs it, but its name is a released argument of `npm run toolchain`. */
 export const openstackPlugin: Piece = {
     name: "openstack-plugin",
-    version: "3.15.2",
-    recipe: ["pulumi/openstack.ts", "pulumi/openstack"],
-    buildTools: ["go"],
+    version,
+    recipe: ["pulumi/openstack.ts"],
+    buildTools: [],
     sources: [
         {
-            title: "build from Go modules",
-            make: (into, workshop) =>
-                buildGoProgram(
-                    {
-                        module: join(__dirname, "openstack"),
-                        package: ".",
-                        output: join(into, program),
-                        variables: { "main.version": openstackPlugin.version },
-                        cpuSeconds: 300,
-                    },
-                    workshop,
-                ),
+            title: "official download",
+            make: (into, workshop) => {
+                const url = `${release}/pulumi-resource-openstack-v${version}-${process.platform}-${goArchitecture()}.tar.gz`;
+                const checksumsUrl = `${release}/pulumi-openstack_${version}_checksums.txt`;
+                return unpackPublished({ url, checksumsUrl }, into, 0, workshop);
+            },
         },
     ],
 };
