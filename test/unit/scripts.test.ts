@@ -9,8 +9,7 @@ import { commandOnPath } from "../../toolchain/commandOnPath";
 import { projectFolder } from "../../toolchain/projectState";
 
 describe("npm scripts", () => {
-    const isHook = (name: string) =>
-        name.startsWith("pre") && (name.slice(3) in scripts || /^pre(pare|pack)$/.test(name));
+    const isHook = (name: string): boolean => ["prepare", "prepack"].includes(name);
     let cache: string;
     before(() => {
         cache = mkdtempSync(join(tmpdir(), "scripts-"));
@@ -21,7 +20,10 @@ describe("npm scripts", () => {
     const run = (script: string, args: string) =>
         promisify(execFile)(
             "/bin/sh",
-            ["-c", `${script.replace(/\btsx /, '"$NODE" --require=tsx/cjs ').replace(/^bash /, '"$SHELL" ')} ${args}`],
+            [
+                "-c",
+                `${script.replace("sh toolchain/run.sh ", '"$NODE" --require=tsx/cjs ').replace(/^bash /, '"$SHELL" ')} ${args}`,
+            ],
             {
                 cwd: projectFolder,
                 env: {

@@ -44,14 +44,16 @@ describe("a clone with core.autocrlf=true", () => {
     it("gets LF from the first npm script if it is older than .gitattributes, and keeps its edits", () => {
         commit("LICENSE", "Pulumi.dev.yaml", "package-lock.json", binary, ...scripts);
         clone();
-        commit(".gitattributes", "toolchain/*.mjs");
+        commit(".gitattributes", "toolchain/*.mjs", "toolchain/run.sh");
         run("clone", "git", "pull");
         assert.deepEqual(differing(scripts), scripts);
         appendFileSync(join(root, "clone/Pulumi.dev.yaml"), "# edited\r\n");
         mkdirSync(join(root, "clone/node_modules"));
-        writeFileSync(join(root, "npm"), "#!/bin/sh\n", { mode: 0o755 });
+        for (const program of ["npm", "tsx"]) {
+            writeFileSync(join(root, program), "#!/bin/sh\n", { mode: 0o755 });
+        }
 
-        run("clone", process.execPath, "toolchain/install.mjs");
+        run("clone", "sh", "toolchain/run.sh");
         assert.deepEqual(differing([binary, ...scripts]), []);
         assert.equal(run("clone", "git", "status", "--porcelain", "--untracked-files=no"), " M Pulumi.dev.yaml\n");
         assert.match(readFileSync(join(root, "clone/Pulumi.dev.yaml"), "utf8"), /\n# edited\n$/);
