@@ -1,197 +1,33 @@
 import { z } from "zod";
 import { addon } from "./addons";
 import { adoptionField } from "./adoption";
+import { clientAccess } from "./clientAccess";
 import { containerd } from "./containerd";
+import { drain } from "./drain";
 import { encryption } from "./encryption";
 import { etcd } from "./etcd";
-import { externalCa } from "./externalCa";
-import { hostAndPort, kubernetesVersion, nodeIp, nodeName, oneWord, url } from "./formats";
-import { adoptField, hostFields, lostField, resetField, ssh } from "./host";
+import { hostAndPort, kubernetesVersion, nodeName, oneWord } from "./formats";
+import { ssh } from "./host";
 import { hostSystemFields } from "./hostSystem";
-import { kubeadm, kubeadmOfHost } from "./kubeadm";
+import { kubeadm } from "./kubeadm";
 import { newestMinor, oldestMinor } from "./kubernetesVersions";
 import { loadBalancer, loadBalancerOfSeveral, virtualIp } from "./loadBalancer";
 import { maintenance } from "./maintenance";
 import { network } from "./network";
+import { node } from "./node";
 import { oidcIssuer } from "./oidc";
 import { packages } from "./packages";
-import { labels, pool, taint } from "./pool";
+import { certificates, pki } from "./pki";
+import { pool } from "./pool";
+import { proxy } from "./proxy";
 import { snapshots } from "./snapshots";
+import { upgrade } from "./upgrade";
 
 /**
  * Schema of a cluster's configuration. The types, the validation, the JSON Schema for editors and the table in
  * docs/configuration.md are derived from it.
  * It uses the terms of kubeadm and Pulumi; a "master" is a control-plane node.
  */
-
-const node = z
-    .strictObject({
-        name: nodeName.describe("Name of the Node and of the host's resources in Pulumi."),
-        ...hostFields,
-        nodeIp: nodeIp
-            .optional()
-            .describe(
-                "Address that kubelet and API server announce. Default: `host` if it is an IP address; otherwise kubeadm chooses. For dual stack, a pair: `IPV4,IPV6`.",
-            ),
-        providerId: oneWord
-            .optional()
-            .meta({ examples: ["hcloud://4711"] })
-            .describe("`spec.providerID` of the Node, by which a cloud controller finds its machine."),
-        pool: oneWord
-            .optional()
-            .meta({ examples: ["gpu"] })
-            .describe("Name of the entry of `pools` whose settings this node has. Workers only."),
-        labels: labels.default({}).describe("Labels of the Node. Later changes are applied, too."),
-        taints: z
-            .array(taint)
-            .optional()
-            .describe(
-                "Taints of the Node. Your changes to this list are applied, and the Node keeps its other taints. Default: kubeadm's taints.",
-            ),
-        kubeadm: kubeadmOfHost.prefault({}).describe("kubeadm configuration of this node; it overrides the cluster's."),
-        drained: z
-            .boolean()
-            .default(false)
-            .describe("Cordons and drains this node. After you remove the setting, the node accepts pods again."),
-        adopt: adoptField,
-        reset: resetField,
-        lost: lostField,
-    })
-    .meta({ examples: [{ name: "m1", host: "192.0.2.11" }] });
-
-const drain = z.strictObject({
-    timeoutSeconds: z
-        .int()
-        .min(1)
-        .max(7200)
-        .default(180)
-        .describe(
-            "Seconds in which pods must leave a node that is removed, upgraded or `drained`. PodDisruptionBudgets are respected.",
-        ),
-    onTimeout: z
-        .enum(["fail", "delete"])
-        .default("fail")
-        .describe(
-            "Action for pods that remain after that time, or that no controller recreates: `fail` stops and lists them, `delete` deletes them.",
-        ),
-    workloadTimeoutSeconds: z
-        .int()
-        .min(0)
-        .max(86_400)
-        .optional()
-        .meta({ examples: [900] })
-        .describe(
-            "Seconds to wait, before the next node is drained, until the evicted workloads are as ready as before. Default: 300.",
-        ),
-    onWorkloadTimeout: z
-        .enum(["warn", "fail"])
-        .optional()
-        .describe(
-            "Action if the evicted workloads are not ready in time: `warn` continues, `fail` stops the run. Default: `warn`.",
-        ),
-});
-
-const upgrade = z.strictObject({
-    maxUnavailable: z
-        .int()
-        .min(1)
-        .optional()
-        .describe(
-            "Number of workers that are upgraded or removed at the same time. Default: a tenth of them, at least one. For masters, it is always one.",
-        ),
-    before: z
-        .string()
-        .min(1)
-        .optional()
-        .meta({ examples: ["./backup.sh"] })
-        .describe(
-            "Shell command that runs on this machine before the first node is upgraded to a new `kubernetesVersion`. If it fails, no node is upgraded. If you add a command after an upgrade, it may run once for that upgrade.",
-        ),
-    after: z
-        .string()
-        .min(1)
-        .optional()
-        .meta({ examples: ["kubectl wait --for=condition=Available deployments --all"] })
-        .describe(
-            "Shell command that runs on this machine after each node is upgraded. If it fails, no other node is upgraded.",
-        ),
-});
-
-const certificates = z.strictObject({
-    renewBeforeDays: z
-        .int()
-        .min(0)
-        .default(30)
-        .describe(
-            "`pulumi up` renews the certificates that kubeadm issued on masters this many days before they expire.",
-        ),
-    warnBeforeDays: z
-        .int()
-        .min(0)
-        .default(60)
-        .describe(
-            "`pulumi up` and `pulumi preview` warn this many days before a master's certificate or a CA expires. Masters' certificates are valid for a year, or for certificateValidityPeriod.",
-        ),
-});
-
-const pki = z.strictObject({
-    generation: z
-        .int()
-        .min(1)
-        .default(1)
-        .describe("Generation of the current CAs and service-account key. Each rotation ends with the next number."),
-    rotate: z
-        .enum(["trust", "sign"])
-        .optional()
-        .describe(
-            "Phase of a rotation. `trust` creates the next generation, and the cluster trusts both. `sign` signs everything with the next generation. Then remove `rotate` and add 1 to `generation`: the cluster no longer trusts the old one.",
-        ),
-    administrator: z
-        .int()
-        .min(1)
-        .default(1)
-        .describe(
-            "Number of the administrator's kubeconfig, the stack output `kubeconfig`. Add 1 to create a new one and to revoke the current one in the same `pulumi up`.",
-        ),
-    revoked: z
-        .array(nodeName)
-        .default([])
-        .describe(
-            "Workers that were stolen or compromised. They are removed without a connection to them, and the API servers reject their identity. Keep the names here until the CAs are rotated.",
-        )
-        .meta({ examples: [["w3"]] }),
-    external: externalCa
-        .optional()
-        .describe("Your own CAs, whose keys Pulumi never sees. Only for a new cluster: an existing one keeps its CAs."),
-});
-
-const proxyUrl = url(["http", "https"], "http://proxy.example.com:3128").refine(
-    (value) => !/^[^/]*\/\/[^/]*@/.test(value),
-    {
-        error: "contains a user or a password, which every user of a host could read; let the proxy identify the hosts by their addresses",
-    },
-);
-
-const proxy = z.strictObject({
-    http: proxyUrl.optional().describe("Proxy for http:// URLs."),
-    https: proxyUrl.optional().describe("Proxy for https:// URLs, such as the official repositories and registries."),
-    noProxy: z
-        .array(oneWord)
-        .default([])
-        .describe(
-            "Domains, addresses and networks that hosts reach without the proxy, in addition to those of the cluster.",
-        )
-        .meta({ examples: [["registry.example.com"]] }),
-});
-
-const clientAccess = z.strictObject({
-    endpoint: hostAndPort
-        .optional()
-        .describe("host:port that leads to the API servers. Default: the cluster's endpoint."),
-    proxyUrl: url(["socks5", "http", "https"], "socks5://127.0.0.1:1080")
-        .optional()
-        .describe("Proxy, such as that of `ssh -D`."),
-});
 
 /** Schema of the setting `kubeadm-ha:cluster` in a stack file. */
 export const clusterConfig = z.strictObject({

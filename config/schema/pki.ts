@@ -1,0 +1,53 @@
+import { z } from "zod";
+import { externalCa } from "./externalCa";
+import { nodeName } from "./formats";
+
+/** Schema of `pki`. */
+export const pki = z.strictObject({
+    generation: z
+        .int()
+        .min(1)
+        .default(1)
+        .describe("Generation of the current CAs and service-account key. Each rotation ends with the next number."),
+    rotate: z
+        .enum(["trust", "sign"])
+        .optional()
+        .describe(
+            "Phase of a rotation. `trust` creates the next generation, and the cluster trusts both. `sign` signs everything with the next generation. Then remove `rotate` and add 1 to `generation`: the cluster no longer trusts the old one.",
+        ),
+    administrator: z
+        .int()
+        .min(1)
+        .default(1)
+        .describe(
+            "Number of the administrator's kubeconfig, the stack output `kubeconfig`. Add 1 to create a new one and to revoke the current one in the same `pulumi up`.",
+        ),
+    revoked: z
+        .array(nodeName)
+        .default([])
+        .describe(
+            "Workers that were stolen or compromised. They are removed without a connection to them, and the API servers reject their identity. Keep the names here until the CAs are rotated.",
+        )
+        .meta({ examples: [["w3"]] }),
+    external: externalCa
+        .optional()
+        .describe("Your own CAs, whose keys Pulumi never sees. Only for a new cluster: an existing one keeps its CAs."),
+});
+
+/** Schema of `certificates`. */
+export const certificates = z.strictObject({
+    renewBeforeDays: z
+        .int()
+        .min(0)
+        .default(30)
+        .describe(
+            "`pulumi up` renews the certificates that kubeadm issued on masters this many days before they expire.",
+        ),
+    warnBeforeDays: z
+        .int()
+        .min(0)
+        .default(60)
+        .describe(
+            "`pulumi up` and `pulumi preview` warn this many days before a master's certificate or a CA expires. Masters' certificates are valid for a year, or for certificateValidityPeriod.",
+        ),
+});

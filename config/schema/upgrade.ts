@@ -1,0 +1,28 @@
+import { z } from "zod";
+
+/** Schema of `upgrade`. */
+export const upgrade = z.strictObject({
+    maxUnavailable: z
+        .int()
+        .min(1)
+        .optional()
+        .describe(
+            "Number of workers that are upgraded or removed at the same time. Default: a tenth of them, at least one. For masters, it is always one.",
+        ),
+    before: z
+        .string()
+        .min(1)
+        .optional()
+        .meta({ examples: ["./backup.sh"] })
+        .describe(
+            "Shell command that runs on this machine before the first node is upgraded to a new `kubernetesVersion`. If it fails, no node is upgraded. If you add a command after an upgrade, it may run once for that upgrade.",
+        ),
+    after: z
+        .string()
+        .min(1)
+        .optional()
+        .meta({ examples: ["kubectl wait --for=condition=Available deployments --all"] })
+        .describe(
+            "Shell command that runs on this machine after each node is upgraded. If it fails, no other node is upgraded.",
+        ),
+});
