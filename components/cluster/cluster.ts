@@ -5,15 +5,13 @@ import { grantAccess } from "../addons/access";
 import type { Addons } from "../addons/addons";
 import { publishCaBundle } from "../addons/caBundle";
 import { updateKubeadmAddons } from "../addons/kubeadmAddons";
-import { ExternalEtcd } from "../etcd/externalEtcd";
-import { storeSnapshots } from "../etcd/snapshotStore";
+import type { ExternalEtcd } from "../etcd/externalEtcd";
 import { stackedQuota } from "../hostFiles/etcdQuota";
 import { type PreparedHost, warnOfNewHosts } from "../hostReport/newHostWarnings";
 import type { LoadBalancer } from "../loadBalancer/loadBalancer";
 import { LoadBalancers } from "../loadBalancer/loadBalancers";
 import { byName, keyedByName } from "../nodes/byName";
 import type { ClusterStepArgs } from "../nodes/clusterContext";
-import { upgradeContainerd } from "../nodes/containerdUpgrade";
 import { JoiningMaster } from "../nodes/joiningMaster";
 import { removeLostNodes, removeRevokedAgain } from "../nodes/lostHost";
 import type { Rollout } from "../nodes/rollout";
@@ -46,11 +44,13 @@ import { FirstMaster } from "./firstMaster";
 import { knownAddresses, type LateClusterArgs } from "./lateAddresses";
 import { installAddons } from "./phases/addons";
 import { beforeDeletes } from "./phases/beforeDeletes";
+import { upgradeAdoptedContainerd } from "./phases/containerd";
 import { guardDeletion } from "./phases/deletionGuard";
 import { recordDrains } from "./phases/drains";
+import { checkEtcd, configureSnapshotStore, createExternalEtcd } from "./phases/etcd";
 import { checkLocalVolumes } from "./phases/localVolumes";
 import { patchHosts } from "./phases/maintenanceRound";
-import { checkEtcd, joinMasters, stageMasters, updateMasters } from "./phases/masters";
+import { joinMasters, stageMasters, updateMasters } from "./phases/masters";
 import { waitForNewNodes } from "./phases/newNodes";
 import { drainLeavingNodes } from "./phases/removal";
 import { createSharedResources, type SharedResources } from "./phases/sharedResources";
@@ -72,8 +72,8 @@ export type { KubeadmClusterArgs };
 type Steps = pulumi.Input<pulumi.Resource>[];
 
 /**
- * The order of every run. A line waits only for what it is given, and changes only what differs from the last run. The steps are
- * in components/pulumi/steps.ts.
+ * The order of every run. A line waits for the steps that it is given, and changes only what differs from the last run. The steps
+ * are in components/pulumi/steps.ts. After a node's update or patch, the next one also waits for its workloads and `upgrade.after`.
  */
 function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pulumi.Resource[]): ClusterParts {
     const { name, plan, recovery } = inputs;
@@ -83,55 +83,50 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     const firstMaster = new FirstMaster(name, plan, child);
     const run = new Run(inputs, cluster, resources, firstMaster, checkAgainstState);
     const adoptionGuard = new AdoptionGuard(run);
-    const drains = recordDrains(run);
+    const drains = recordDrains(run); // also uncordons the nodes whose removal is taken back
     const shared = createSharedResources(run, drains.waits, adoptionGuard.beforeSteps());
 
-    // Prepare the hosts, all at once. One master initializes the cluster, once in its life.
+    // Prepare these hosts, all at once. One master initializes the cluster, once in its life.
     const masters = plan.masters.map((host) => new JoiningMaster({ ...shared, host }, firstMaster.record, child));
     const first = firstMaster.backEndOf(masters);
     const balancers = new LoadBalancers({ ...shared, first, after: shared.inspected }, child);
-    const isExternal = plan.etcd.topology === "external";
-    const etcd = isExternal ? new ExternalEtcd(`${name}-etcd`, { ...shared, masters }, child) : undefined;
+    const etcd = createExternalEtcd(shared, masters, child);
     const etcdReached = checkEtcd(plan, masters, etcd);
     const initialized = firstMaster.run({ ...shared, masters, after: [...etcdReached, ...balancers.ready] });
     const [on] = byName(masters); // runs the steps that change the whole cluster
-    const onceAfter = (after: Steps): ClusterStepArgs => ({ ...shared, on, after });
+    const onMasterAfter = (after: Steps): ClusterStepArgs => ({ ...shared, on, after });
 
     // Remove lost nodes. Update the running masters, one at a time. Then new ones join, and get requests.
     const compared = adoptionGuard.beforeChanges(initialized);
     const lost = removeLostNodes({ ...shared, by: masters[0], after: [initialized] }, child);
     const forgotten = lost.map((node) => node.forgotten);
-    const staged = stageMasters(shared, masters, [...compared, ...forgotten]);
+    const staged = stageMasters(shared, masters, [...compared, ...forgotten]); // `upgrade.before` follows
     const writable = stackedQuota(plan) ? staged.all : []; // a full etcd gets its higher quota there
-    const granted = grantAccess(onceAfter([initialized, ...compared, ...writable]), child);
+    const granted = grantAccess(onMasterAfter([initialized, ...compared, ...writable]), child);
     const updated = updateMasters(masters, initialized, staged, [granted, ...balancers.ready, ...forgotten]);
     removeRevokedAgain(lost, updated.all);
     const joined = joinMasters(masters, [initialized, ...forgotten, ...updated.all]);
     const balanced = balancers.setBackEnds(masters, joined.all);
     etcd?.publishEndpoints(masters, joined);
-    const members = etcd?.hosts ?? joined.map(({ host }, step) => ({ host, joined: step }));
-    storeSnapshots({ ...shared, members, secretAccessKey: inputs.s3SecretAccessKey }, child);
-    const dnsAndProxy = updateKubeadmAddons(onceAfter([joined.on(on), ...updated.all]), child);
-    publishCaBundle(onceAfter([joined.on(on), ...updated.all]));
-    encryptAgain(onceAfter([...joined.all, ...updated.all]), child);
+    configureSnapshotStore(run, etcd, joined);
+    const dnsAndProxy = updateKubeadmAddons(onMasterAfter([joined.on(on), ...updated.all]), child);
+    publishCaBundle(onMasterAfter([joined.on(on), ...updated.all]));
+    encryptAgain(onMasterAfter([...joined.all, ...updated.all]), child);
 
-    // Update the running workers in batches, while new ones join. Then the taints and the add-ons follow.
-    const workers = prepareWorkers(shared, onceAfter([granted]), child);
+    // Workers are prepared from the start, unless they have a new disk. Update the running ones in batches, while new ones join.
+    const workers = prepareWorkers(shared, { forNewDisks: onMasterAfter([granted]) }, child);
     updateWorkers(plan, workers, initialized, [granted, ...balancers.ready, ...updated.all, ...dnsAndProxy]);
     const allJoined = joinWorkers(workers, [initialized, ...forgotten, ...updated.all, granted]).and(joined);
-    if (plan.adopted && plan.upgradesContainerd) {
-        const adopted = masters.filter(({ config }) => config.adopt);
-        upgradeContainerd(adopted, workers, [...allJoined.all, ...balanced]);
-    }
+    upgradeAdoptedContainerd(plan, masters, workers, [...allJoined.all, ...balanced]);
     const tainted = changeTaints(run, run.resourcesSoFar());
-    const addons = installAddons(run, shared, { initialized, granted, updated, allJoined });
+    const addons = installAddons(run, shared, { initialized, granted, updated, allJoined }); // each as soon as it can
 
     // Each of these waits for all steps and add-ons above it.
     const allAbove = (): Steps => [...run.resourcesSoFar(), ...addons.podNetwork, ...addons.listed];
     const hosts = [...masters, ...workers, ...balancers.all, ...(etcd?.members ?? [])];
     patchHosts(run, shared, hosts, allAbove());
     recovery?.record(cluster, allAbove());
-    guardDeletion(onceAfter(allAbove()), shared.wholeCluster, child);
+    guardDeletion(onMasterAfter(allAbove()), shared.wholeCluster, child);
     const everything = [run.resourcesSoFar(), tainted, addons.objectResources()];
     const finished = beforeDeletes(run, drains, everything, async (previous) => {
         await waitForNewNodes(run, previous);

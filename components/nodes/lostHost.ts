@@ -52,6 +52,7 @@ export class LostHost {
         const all = pulumi.output(files).apply((others) => [whom, ...others]);
         this.forget = (name, dependsOn) =>
             survivor.register(name, { about: host.name, files: pulumi.secret(all) }, { parent, dependsOn });
+        // Only workers can be revoked.
         this.forgotten = this.forget(host.revoked ? "revoke" : step, after);
     }
 

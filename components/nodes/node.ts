@@ -128,7 +128,7 @@ export abstract class ClusterNode extends NodeComponent {
         };
         const earlier = [initialized, this.prepared, ...gates.behind(after)];
         const node = waits.around("upgrade", this.config.name, earlier, (dependsOn) =>
-            // The host refuses the delete of a replacement. Otherwise, that would record pending changes as done, and not apply them.
+            // A replacement must begin with the delete, which the host refuses. A create would record pending changes as done.
             this.host.register("node", inputs, { ...this.optionsOf("node"), dependsOn, deleteBeforeReplace: true }),
         );
         gates.after(this.config.name, node);

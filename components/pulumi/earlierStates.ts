@@ -1,20 +1,23 @@
-/** What exists only because the states of earlier versions differ from those that this version writes. */
+/**
+ * The names, places and records that only the states of earlier versions have. A reader that merely falls back to a default for
+ * such a state says so where it does.
+ */
 
 import type * as pulumi from "@pulumi/pulumi";
 import { followRename } from "./followRename";
 import { stepTypes } from "./pluginTypes";
-import { hostStepsWhere, type Role } from "./steps";
+import { type HostStepName, hostStepsWhere, type Role } from "./steps";
 
 // The steps "host" and "node" were called "reset" and "leave", and had only a delete.
 
 export const formerMembershipKind = "leave" as const;
-const formerNames: Record<string, string> = { host: "reset", node: formerMembershipKind };
+const formerNames: Partial<Record<HostStepName, string>> = { host: "reset", node: formerMembershipKind };
 
 /**
  * Aliases for the former names of a node's step. Without them the resource would be deleted, which would reset a running node.
  * @param node CLUSTER-HOST
  */
-export function formerIdentity(role: Role, node: string, step: string): pulumi.Alias[] {
+export function formerIdentity(role: Role, node: string, step: HostStepName): pulumi.Alias[] {
     const former = formerNames[step];
     return former && role !== "etcd" ? [{ name: `${node}-${former}` }] : [];
 }

@@ -2,7 +2,6 @@ import { formerMembershipKind } from "./earlierStates";
 import {
     type ClusterStepName,
     clusterSteps,
-    deletesOn,
     type HostStepName,
     hostStepsWhere,
     type Step,
@@ -31,8 +30,7 @@ export const kinds = {
     joins: hostStepsWhere(({ joins }) => joins),
     /** Deleting one takes a node or an etcd member out of the cluster, or wipes it. */
     membership: [
-        ...hostStepsWhere(({ joins }) => joins),
-        ...new Set((["master", "worker", "etcd"] as const).flatMap(deletesOn)),
+        ...hostStepsWhere(({ on, joins, hold }) => joins || (hold !== undefined && !on.includes("load-balancer"))),
         formerMembershipKind,
     ],
     /** Their deletes are the first that connect to a node or an etcd member that leaves. */

@@ -14,7 +14,10 @@ export interface Step {
     update?: string;
     /** Script that runs when the resource is deleted. */
     delete?: string;
-    /** The resource that keeps a replacement from running `delete` (hosts/lib/core/hold.sh). Default: the step's name and "-hold". */
+    /**
+     * The resource that keeps a replacement from running `delete` (hosts/lib/core/hold.sh): "hold" if that wipes the host, and
+     * "leave-hold" if it takes the host out of the cluster. Default: the step's name and "-hold".
+     */
     hold?: "hold" | "leave-hold" | "none";
     /** `delete` does not run if the host's join is deleted too, or the whole cluster. */
     deletedWith?: "join" | "cluster";
@@ -28,7 +31,7 @@ export interface Step {
     removesHost?: boolean;
     /** In a recovered cluster, `update` also runs when the resource is created: the lost stack may not have applied everything. */
     runsAfterRecovery?: boolean;
-    /** It does not run again when `drift` finds changes by hand. */
+    /** When `drift` finds changes by hand, a host's steps with `update` or `delete` get a new input, and so run again. This one does not. */
     ignoresDrift?: boolean;
     /** Its parent is the cluster or the external etcd, and not the component of its host. */
     outsideComponent?: boolean;

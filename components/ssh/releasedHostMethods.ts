@@ -34,7 +34,7 @@ export interface StepCall extends Pick<Step, "create" | "update" | "delete" | "d
     hold?: { resource: string; script?: string };
 }
 
-/** Methods of `Host` that programs may call, for steps that are not in the table. The components use `Host.register`. */
+/** `Host` keeps these methods for programs that were written before it was internal. The components use `Host.register`. */
 export abstract class ReleasedHostMethods {
     abstract resourceName(step: string): string;
     abstract withRepairs(files: Files): pulumi.Output<DeliveredFile[]>;

@@ -3,6 +3,7 @@ import { unpackPublished } from "../officialDownload";
 import type { Piece } from "../piece";
 
 const version = "3.15.2";
+// As in plugin.ts. An export there would change the recipes of the other plugins, and so rebuild them.
 const release = `https://github.com/pulumi/pulumi-openstack/releases/download/v${version}`;
 
 /** The plugin for examples/openstack. No test needs it, but its name is a released argument of `npm run toolchain`. */

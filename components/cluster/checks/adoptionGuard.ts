@@ -33,25 +33,21 @@ export class AdoptionGuard {
         this.reader = NodeReader.overSsh(run.inputs.access);
     }
 
-    /** Every step waits for this. It also keeps the cluster's encryption keys in the state. @throws RunError */
+    /** Every step waits for this. It records that the cluster becomes managed. @throws RunError */
     beforeSteps(): Promise<void> {
         const { name, plan } = this.inputs;
         const { work } = this.run;
-        const child = { parent: this.cluster };
-        return this.run.afterChecks(async ({ previous, broughtKeys }) => {
+        return this.run.afterChecks(async ({ previous }) => {
             if (plan.adoption && !previous.isManaged && work.mayConnect) {
                 await this.checkManaged().catch(failUnread);
             }
             if (plan.adoption) {
-                const record = new pulumi.Stash(`${name}-managed`, { input: true }, child);
+                const record = new pulumi.Stash(`${name}-managed`, { input: true }, { parent: this.cluster });
                 if (work.mayConnect && !(await work.mayFollow([record]))) {
                     refuseTarget("The state cannot record that the cluster becomes managed");
                 }
             } else if (plan.adopted && !previous.isInitialized && work.mayConnect) {
                 await this.checkBeforeAdoption(previous);
-            }
-            if (broughtKeys) {
-                new pulumi.Stash(`${name}-brought-encryption-keys`, { input: pulumi.secret(broughtKeys) }, child);
             }
         });
     }

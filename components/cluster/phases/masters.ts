@@ -1,15 +1,8 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { ClusterPlan } from "../../../config/clusterPlan";
-import type { ExternalEtcd } from "../../etcd/externalEtcd";
 import type { ClusterContext } from "../../nodes/clusterContext";
 import { type JoiningMaster, reversedUpgrade } from "../../nodes/joiningMaster";
 import { allAtOnce, oneAtATime, type Rollout } from "../../nodes/rollout";
 import type { HostStep } from "../../ssh/hostStep";
-
-/** Checks that each master can use an etcd on other hosts. @param etcd if this program manages it */
-export function checkEtcd(plan: ClusterPlan, masters: JoiningMaster[], etcd: ExternalEtcd | undefined): HostStep[] {
-    return plan.etcd.topology === "stacked" ? [] : masters.map((master) => master.checkEtcd(etcd?.ready ?? []));
-}
 
 /** Puts the next version beside the running one, on one master after another. Then `upgrade.before` runs. */
 export function stageMasters(

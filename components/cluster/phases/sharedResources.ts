@@ -1,4 +1,5 @@
-import type * as pulumi from "@pulumi/pulumi";
+import * as pulumi from "@pulumi/pulumi";
+import type { BroughtKeys } from "../../hostFiles/encryptionConfiguration";
 import type { ClusterContext } from "../../nodes/clusterContext";
 import { watchHosts } from "../../nodes/hostStates";
 import { UpgradeGates } from "../../nodes/upgradeGates";
@@ -20,12 +21,14 @@ export interface SharedResources extends ClusterContext {
 
 /**
  * Creates the PKI and the encryption keys, or reads those of an adopted or recovered cluster.
- * @param passed no step runs before it
+ * @param allowed no step runs before it
  */
-export function createSharedResources(run: Run, waits: RolloutWaits, passed: Promise<void>): SharedResources {
+export function createSharedResources(run: Run, waits: RolloutWaits, allowed: Promise<void>): SharedResources {
     const { name, plan, access, recovery, etcdClientKey } = run.inputs;
     const { cluster: parent, firstMaster, runner } = run;
     const child = { parent };
+    const broughtKeys = run.afterChecks((checked) => checked.broughtKeys);
+    const passed = run.work.start(allowed.then(async () => keepBroughtKeys(name, await broughtKeys, parent)));
     // Every step needs the id.
     const clusterId = firstMaster.id.result.apply((id) => passed.then(() => id));
     const forSteps = { cluster: name, clusterId, plan, access, runner };
@@ -50,7 +53,14 @@ export function createSharedResources(run: Run, waits: RolloutWaits, passed: Pro
             plan,
             child,
             (generation) => recovery?.encryptionKey(generation, parent),
-            run.afterChecks(({ broughtKeys }) => broughtKeys),
+            broughtKeys,
         ),
     };
+}
+
+/** Saves the encryption keys that an adopted cluster has brought along. */
+function keepBroughtKeys(cluster: string, keys: BroughtKeys | undefined, parent: pulumi.Resource): void {
+    if (keys) {
+        new pulumi.Stash(`${cluster}-brought-encryption-keys`, { input: pulumi.secret(keys) }, { parent });
+    }
 }

@@ -7,14 +7,14 @@ import { Worker } from "../../nodes/worker";
 import type { HostStep } from "../../ssh/hostStep";
 import { batchSize } from "../upgradeOrder";
 
-/** @param master removes the former Node of a worker that has got a new disk */
+/** A worker with a new disk first waits until the master of `forNewDisks` has removed its former Node. */
 export function prepareWorkers(
     context: ClusterContext,
-    master: ClusterStepArgs,
+    { forNewDisks }: { forNewDisks: ClusterStepArgs },
     opts: pulumi.ComponentResourceOptions,
 ): Worker[] {
     return context.plan.workers.map(
-        (host) => new Worker({ ...context, host, forgetFormer: forgettingFormer(host.name, master) }, opts),
+        (host) => new Worker({ ...context, host, forgetFormer: forgettingFormer(host.name, forNewDisks) }, opts),
     );
 }
 

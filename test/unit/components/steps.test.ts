@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { resolved } from "../../../components/pulumi/resolved";
+import { kinds } from "../../../components/pulumi/resourceNames";
 import { deletesOn, scriptsOn, steps, storedArguments } from "../../../components/pulumi/steps";
 import { Host } from "../../../components/ssh/host";
 import { allScripts } from "../../../components/ssh/hostScripts";
@@ -38,6 +39,18 @@ describe("the table of steps", () => {
     it("has the same deletes as leaves_other_cluster_alone", () => {
         const deletes = roles.flatMap(deletesOn).map((name) => steps[name].delete);
         assert.deepEqual(scriptsWhere("leaves_other_cluster_alone"), new Set(deletes));
+    });
+
+    it("counts only a host's own life as its membership, so that check-plan takes no other delete for a removal", () => {
+        assert.deepEqual([...kinds.membership].sort(), [
+            "host",
+            "join",
+            "join-etcd",
+            "leave",
+            "leave-etcd",
+            "node",
+            "reset",
+        ]);
     });
 
     it("has the same holds of whole hosts as note_configured_host", () => {
