@@ -9,6 +9,7 @@ set -euo pipefail
 . "$STEP_LIB/node/control-plane-containers.sh"
 . "$STEP_LIB/node/manifests.sh"
 . "$STEP_LIB/node/node.sh"
+. "$STEP_LIB/node/static-pods.sh"
 
 # One endpoint per line. Endpoints of hosts that are declared lost are in a separate file.
 readonly wanted=/run/kubeadm-ha/etcd-endpoints lost=/run/kubeadm-ha/etcd-lost
@@ -57,20 +58,21 @@ update_kubeadm_config() {
   rm -f "$config" "$config.old"
 }
 
-api_server_container() { containers_of kube-apiserver | head -n 1; }
+api_server_restarted() { has_command_of kube-apiserver "$(containers_of kube-apiserver | head -n 1)" && api_server_ready; }
 
-api_server_restarted() { [ -n "$(api_server_container)" ] && [ "$(api_server_container)" != "$old_container" ] && api_server_ready; }
+# An interrupted step may have written the manifest just now. A second file does not fail a step that restarts nothing.
+api_server_settled() { if [ -n "$(second_manifests kube-apiserver)" ]; then api_server_ready; else api_server_restarted; fi; }
 
 receive_files
 touch "$lost"
 if [ "$(endpoints_in_use | sort)" = "$(sort "$wanted")" ]; then
-  wait_until 180 "the API server of this host answers /readyz" api_server_ready
+  wait_until 180 "the API server of this host answers /readyz" api_server_settled
   say "its API server uses the etcd endpoints $(paste -sd ' ' "$wanted") already"
   exit 0
 fi
+refuse_second_manifests kube-apiserver
 refuse_unsafe_change
 update_kubeadm_config
-old_container=$(api_server_container)
 sed "s|^\( *- --etcd-servers=\).*|\1$(paste -sd , "$wanted")|" "$manifest" >/run/kubeadm-ha/kube-apiserver.yaml
 put_manifest /run/kubeadm-ha/kube-apiserver.yaml
 say "restarts its API server with the etcd endpoints $(paste -sd ' ' "$wanted")"

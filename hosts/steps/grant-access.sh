@@ -26,8 +26,9 @@ require_node_restriction() {
 # No `maintain` follows the first success of this step. Masters that join read the settings from the cluster.
 correct_new_cluster() (
   trap start_stopped_kubelet EXIT
+  refuse_hidden_changes
   tell_cluster
-  change_control_plane "$(changed_manifests)" no
+  change_control_plane "$(changed_manifests "$manifests")" no
   wait_for_api_server "$(step_kubeconfig)"
 )
 

@@ -41,6 +41,7 @@ if [ "$ROLE" = master ]; then
   . "$STEP_LIB/control-plane/traffic.sh"
   . "$STEP_LIB/control-plane/upgrade.sh"
   . "$STEP_LIB/etcd/before-upgrade.sh"
+  . "$STEP_LIB/node/static-pods.sh"
 fi
 
 # Also runs after a failure: without kubelet, a master would have no etcd and no API server.
@@ -57,7 +58,10 @@ upgrade() {
     end_upgrade
     return
   fi
-  if [ "$ROLE" = master ]; then refuse_upgrade_beside_older_members; fi
+  if [ "$ROLE" = master ]; then
+    refuse_second_manifests
+    refuse_upgrade_beside_older_members
+  fi
   begin_upgrade
   if [ "$ROLE" = master ]; then upgrade_master; else upgrade_worker; fi
   end_upgrade

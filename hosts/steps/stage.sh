@@ -17,6 +17,7 @@ set -euo pipefail
 . "$STEP_LIB/node/interrupted.sh"
 . "$STEP_LIB/node/kubectl.sh"
 . "$STEP_LIB/node/node.sh"
+. "$STEP_LIB/node/static-pods.sh"
 . "$STEP_LIB/packages/node-upgrade.sh"
 . "$STEP_LIB/packages/kubernetes.sh"
 
@@ -33,6 +34,7 @@ mend_unfinished
 if [[ $* =~ quota=([0-9]+) ]]; then raise_quota_if_full "${BASH_REMATCH[1]}"; fi
 report_reversal
 packages_differ || exit 0
+if is_to_be_upgraded; then refuse_second_manifests; fi # before any master is upgraded
 stage_upgrade
 refuse_unknown_arguments
 refuse_unknown_kubelet_arguments

@@ -214,6 +214,15 @@ describe("adopting a kubeadm cluster", function () {
         assert.equal(master.run("add_arguments").output, "");
     });
 
+    it("refuses a copy of the API server's manifest before it changes the master", () => {
+        const { status, output } = newMaster().run(`
+            sed '2a metadata: {name: kube-apiserver, namespace: kube-system}' "$api_server_manifest" >"$api_server_manifest.bak"
+            wait_until() { :; }
+            take_over_master`);
+        assert.equal(status, 1);
+        assert.match(output, /^[^\n]*kube-apiserver\.yaml\.bak defines a static pod a second time/);
+    });
+
     describe("kubeconfigs", () => {
         const old = "https://198.51.100.10:6443";
         const local = "https://192.0.2.11:6443";

@@ -16,6 +16,7 @@ readonly lib_adoption=1
 . "$STEP_LIB/node/kubeconfigs.sh"
 . "$STEP_LIB/node/manifests.sh"
 . "$STEP_LIB/node/node.sh"
+. "$STEP_LIB/node/static-pods.sh"
 
 readonly cluster_configuration=$memory/cluster.yaml api_server_arguments=$memory/arguments
 readonly api_server_names=$memory/names
@@ -55,6 +56,10 @@ copy() {
 # Adopts the API server of this host. Its certificate has the endpoint's name, those in $api_server_names and its
 # previous names, and it stops in the same way as those of other masters.
 take_over_master() {
+  local name
+  while read -r name _; do
+    grep -q -- "- --$name=" "$api_server_manifest" || refuse_second_manifests kube-apiserver
+  done <"$api_server_arguments"
   make_cluster_configuration
   renew_certificate
   add_arguments

@@ -13,11 +13,20 @@ readonly lib_backup_manifests=1
 . "$STEP_LIB/etcd/etcd.sh"
 . "$STEP_LIB/node/manifests.sh"
 . "$STEP_LIB/node/node.sh"
+. "$STEP_LIB/node/static-pods.sh"
 
 readonly kept_manifests=$before_change/manifests
 backups["manifests"]=$kept_manifests
 
-verify_manifests() { within 240 steady 10 control_plane_healthy; }
+verify_manifests() { within 240 control_plane_restarted; }
+
+control_plane_restarted() { control_plane_healthy && [ -z "$(stale_pods)" ] && steady 10 control_plane_healthy; }
+
+# Prints the static pods of this change that do not run as their manifests say.
+stale_pods() {
+  local component
+  for component in $(changed_manifests "$kept_manifests"); do runs_manifest "$component" || echo "$component"; done
+}
 
 save_manifests() {
   rm -rf "$kept_manifests.new"

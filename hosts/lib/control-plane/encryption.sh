@@ -10,6 +10,7 @@ readonly lib_encryption=1
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/node/annotations.sh"
 . "$STEP_LIB/node/kubectl.sh"
+. "$STEP_LIB/node/static-pods.sh"
 
 # The file in use (components/hostFiles/encryptionConfiguration.ts), and the configured one.
 readonly encryption=/etc/kubernetes/pki/kubeadm-ha-encryption.yaml wanted_encryption=/run/kubeadm-ha/encryption.yaml
@@ -68,6 +69,7 @@ follow_encryption() {
   is_safe_encryption "$completed" || die "the setting 'encryption' skips a phase, or the previous one is not complete: API servers could not read all data" \
     "set 'encryption' back, run 'pulumi up', then change one phase after another (docs/operations/encryption.md); if Pulumi's state is older than the last phase, import a newer backup first"
   refuse_lost_key
+  [ -e "$encryption" ] || refuse_second_manifests kube-apiserver # only the first keys need a new argument
   writer=$(first_key_in "$wanted_encryption") former=$(first_key_in "$encryption")
   [ "$writer" = "$former" ] || annotate "$keys_annotation=$former $writer"
   [ -e "$wanted_encryption" ] || return 0

@@ -11,6 +11,7 @@ readonly lib_higher_quota=1
 . "$STEP_LIB/etcd/leadership.sh"
 . "$STEP_LIB/etcd/quota.sh"
 . "$STEP_LIB/node/manifests.sh"
+. "$STEP_LIB/node/static-pods.sh"
 
 # raise_quota_if_full QUOTA
 raise_quota_if_full() {
@@ -25,6 +26,7 @@ serves_with_quota() { [[ $(database_at) == *" $1" ]] && own_member_serves; }
 
 # The API server keeps running, also in a rollback, because it may have to write when it starts.
 restart_with_quota() {
+  refuse_second_manifests etcd
   refuse_unsafe_restart "$NODE_NAME"
   say "etcd is full: restarts its member with a quota of $(mebibytes "$1")"
   rm -rf "$wanted_manifests"

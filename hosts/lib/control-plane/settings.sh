@@ -21,6 +21,7 @@ readonly lib_settings=1
 . "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/etcd/compatibility.sh"
 . "$STEP_LIB/node/manifests.sh"
+. "$STEP_LIB/node/static-pods.sh"
 
 maintain_control_plane() {
   if [ "${ADOPTED:-no}" = yes ]; then
@@ -46,7 +47,8 @@ follow_settings() {
   if [ "${ADOPTED:-no}" != yes ]; then
     complete_configuration
     render_manifests
-    changed=$(changed_manifests)
+    refuse_hidden_changes
+    changed=$(changed_manifests "$manifests")
     if control_plane_files_differ; then changed+="${changed:+$'\n'}files"; fi
     follow_names
   elif is_changing manifests && control_plane_healthy; then
@@ -99,17 +101,13 @@ render() {
   if restricts_nodes "$manifests"; then refuse_without_node_restriction "$wanted_manifests"; fi
 }
 
-# Prints the names of the static pods that change, one per line.
-changed_manifests() {
-  local file
-  for file in "$wanted_manifests"/*.yaml; do
-    cmp -s <(settings_of "$file") <(settings_of "$manifests/${file##*/}") || basename "$file" .yaml
+# Refuses a second file only for a pod that changes, or that an interrupted step has changed.
+refuse_hidden_changes() {
+  local component
+  for component in $(changed_manifests "$manifests" && if is_changing manifests; then changed_manifests "$kept_manifests"; fi); do
+    refuse_second_manifests "$component"
   done
 }
-
-# Prints a manifest without the initial cluster. etcd reads it only while it has no data, and kubeadm writes a different
-# value for a member that joins.
-settings_of() { grep -v -e '--initial-cluster' "$1"; }
 
 # change_control_plane NAMES yes|no: "yes" also renews the certificates.
 change_control_plane() {
@@ -135,7 +133,7 @@ replace_manifests() {
 refuse_manifests() {
   local ill words
   ill=$(ill_components)
-  words=$(words_of "$ill")
+  words=$(words_of "$ill" && stale_pods 2>>"$STEP_LOG" | sed 's/$/: no container runs with the image and the arguments of its manifest/')
   say "its control plane does not become healthy; restores the previous manifests"
   roll_back manifests || die "the control plane is healthy neither with $1 nor with the previous manifests" \
     "look at 'crictl ps -a' and 'crictl logs' on this host"

@@ -93,13 +93,13 @@ weigh() {
 
 # Shows each difference on stdin, and fails if settings differ that must match.
 judge_differences() {
-  local path has wanted weight refused=()
-  while IFS=$'\t' read -r path has wanted; do
+  local path has configured weight refused=()
+  while IFS=$'\t' read -r path has configured; do
     weight=$(weigh "$path" "$has")
     case $weight in
-      'must match') refused+=("$path is $has in the cluster, and $wanted in the configuration") ;;
-      'will change') say "$path will be $wanted (is $has)" ;;
-      stays) say "$path stays $has (the configuration says $wanted)" ;;
+      'must match') refused+=("$path is $has in the cluster, and $configured in the configuration") ;;
+      'will change') say "$path will be $configured (is $has)" ;;
+      stays) say "$path stays $has (the configuration says $configured)" ;;
     esac
   done
   [ "${#refused[@]}" = 0 ] || die "the configuration must match the settings that the cluster was created with: $(joined '; ' "${refused[@]}")" \

@@ -18,6 +18,7 @@ readonly lib_external_member_settings=1
 . "$STEP_LIB/node/kubelet.sh"
 . "$STEP_LIB/node/manifests.sh"
 . "$STEP_LIB/node/node.sh"
+. "$STEP_LIB/node/static-pods.sh"
 . "$STEP_LIB/packages/node-upgrade.sh"
 
 backups["etcd_pod"]=$before_change/etcd.yaml
@@ -27,6 +28,7 @@ follow_member_settings() {
   if ! cmp -s "$wanted_manifests/etcd.yaml" "$static_pod"; then
     change_member
   elif is_changing etcd_pod; then
+    refuse_second_manifests etcd
     confirm_change etcd_pod # an interrupted step installed it, and kubelet would not start it again
   fi
   rm -rf "$wanted_manifests"
@@ -82,6 +84,7 @@ refuse_unsupported_etcd() {
 }
 
 change_member() {
+  refuse_second_manifests etcd
   is_changing etcd_pod || refuse_unsupported_etcd
   have_image "$(image_in "$wanted_manifests/etcd.yaml")"
   refuse_while_another_member_is_dead
@@ -100,7 +103,9 @@ replace_pod() {
 
 save_etcd_pod() { keep_copy "$static_pod" "${backups[etcd_pod]}"; }
 restore_etcd_pod() { put_manifest "${backups[etcd_pod]}" && { within 120 own_member_serves || true; }; } # kubelet restarts it
-verify_etcd_pod() { within 120 steady 10 own_member_serves; }
+verify_etcd_pod() { within 120 member_follows_manifest; }
+
+member_follows_manifest() { runs_manifest etcd && steady 10 own_member_serves; }
 
 mend_etcd_pod() {
   ! within 60 own_member_serves || return 0

@@ -19,6 +19,18 @@ put_wanted_manifests() {
   for file in "$wanted_manifests"/*.yaml; do put_manifest "$file"; done
 }
 
+# changed_manifests FOLDER: prints the names of the static pods whose wanted manifests differ from those in it, one per line.
+changed_manifests() {
+  local file
+  for file in "$wanted_manifests"/*.yaml; do
+    [ ! -e "$file" ] || cmp -s <(settings_of "$file") <(settings_of "$1/${file##*/}") || basename "$file" .yaml
+  done
+}
+
+# Prints a manifest without the initial cluster. etcd reads it only while it has no data, and kubeadm writes a different
+# value for a member that joins.
+settings_of() { grep -v -e '--initial-cluster' "$1"; }
+
 # Prints the address of this master's API server.
 api_server_address() { sed -n 's/^ *- --advertise-address=//p' "$manifests/kube-apiserver.yaml" 2>/dev/null || true; }
 

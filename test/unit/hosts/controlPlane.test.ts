@@ -25,6 +25,7 @@ const world = (healthy = "true") => `
     stop_containers_of() { echo "stops $2"; }
     move_leadership_away() { echo "hands over etcd's leadership"; }
     remove_control_plane_pods() { echo "removes the pods"; }
+    runs_manifest() { true; }
     control_plane_healthy() { ${healthy}; }`;
 
 describe("control plane of a master", () => {
@@ -86,7 +87,7 @@ describe("control plane of a master", () => {
                 "run/kubeadm-ha/manifests/etcd.yaml",
                 podOf("etcd", "--initial-cluster=m2=https://192.0.2.12:2380"),
             );
-            assert.deepEqual(run("control-plane/settings", "changed_manifests"), ["kube-apiserver"]);
+            assert.deepEqual(run("control-plane/settings", 'changed_manifests "$manifests"'), ["kube-apiserver"]);
         });
 
         it("replaces the manifest, and deletes the backup when the control plane is healthy", () => {

@@ -30,6 +30,7 @@ describe("interrupted change of an etcd member", () => {
             write_out() { :; }
             render_pod() { :; }
             own_member_serves() { ${answers ? "true" : "! grep -q 3.6.8 $static_pod"}; }
+            runs_manifest() { true; }
             etcd_restarted() { false; }
             follow_member_settings`,
         );

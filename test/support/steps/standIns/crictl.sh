@@ -14,6 +14,10 @@ case $* in
   'pods '*component=*) option label && list "${value#*=}" pod ;;
   'ps --quiet') list '*' container ;;
   'ps --pod '*) if [[ $3 != etcd.* ]] || member_runs "$HOST"; then list "${3%.*}" container; fi ;;
+  # Source: cri-tools, cmd/crictl/util.go (matchesImage)
+  'ps --label '*' --image '*) if grep -qsxF "    image: $7" "$cluster/pods/$HOST.${5//[\^$]/}"; then list "${5//[\^$]/}" container; fi ;;
+  # Source: containerd's CRI plugin, container_status.go (ContainerInfo)
+  'inspect '*.process.args*) echo "${6%.*}" && sed -n 's/^ *- --/--/p' "$cluster/pods/$HOST.${6%.*}" ;;
   'ps --all --quiet --name ^etcd$') list etcd container ;;
   'logs --tail 100 etcd.'*) if [[ -e $data/member/token && ! -e $cluster/members/$HOST ]]; then reply log-of-removed; fi ;;
   'stop '* | 'rmp --force '*)

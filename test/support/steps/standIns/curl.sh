@@ -16,7 +16,11 @@ case $url in
   *:10248/healthz) respond kubelet_runs true ;;
   *:10257/healthz) component=kube-controller-manager respond pod_runs true ;;
   *:10259/healthz) component=kube-scheduler respond pod_runs true ;;
-  *:2379/health | *:2379/health'?exclude='*) respond member_runs member_serves ;;
+  *:2379/health | *:2379/health'?exclude='*)
+    # Source: etcd, server/etcdserver/api/etcdhttp/health.go
+    if ! option output && member_serves "$name"; then echo '{"health":"true","reason":""}'; fi
+    respond member_runs member_serves
+    ;;
   *:2379/metrics)
     member_runs "$name" || reply curl-refused
     read_database "$name" && reply database

@@ -12,11 +12,12 @@ while [ $# -gt 0 ]; do
   shift
 done
 
-# Prints fields of a manifest, which has only the recorded lines.
+# Prints fields of a manifest, which has only the recorded lines. Its image tells the pod's name.
 print_local() {
   case $output in
-    *'.containers[0].image}') sed -n 's/^ *image: //p' "$file" ;;
-    *'.containers[0].command[*]}'*) basename "$file" .yaml && sed -n 's/^ *- --/--/p' "$file" ;;
+    *'.metadata.name}'*) sed -n 's#^ *image: .*/\(.*\):.*#Pod kube-system/\1#p' "$file" ;;
+    *'.containers['*'].image}') sed -n 's/^ *image: //p' "$file" ;;
+    *'.containers['*'].command[*]}'*) basename "$file" .yaml && sed -n 's/^ *- --/--/p' "$file" ;;
     *.volumes* | *.env* | *.featureGates*) ;;
     *) unknown ;;
   esac

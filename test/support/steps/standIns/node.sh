@@ -26,8 +26,11 @@ settle() {
   watch_quorum
 }
 
+# Of several files with the same pod, the last by name counts. Only copies with a suffix are simulated.
+# Source: Kubernetes, pkg/kubelet/config/file.go (extractFromDir, replaceStore)
 follow_manifest() {
-  local manifest=$kubernetes/manifests/$1.yaml pod=$cluster/pods/$HOST.$1
+  local manifest=$kubernetes/manifests/$1.yaml pod=$cluster/pods/$HOST.$1 file
+  for file in "$manifest"?*; do manifest=$file; done
   if [[ -e $manifest && -e $pod && $(<"$pod") == *$'\n'"$(<"$manifest")" ]]; then return; fi
   stop_pod "$1"
   [ -e "$manifest" ] || return 0
