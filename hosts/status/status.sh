@@ -28,6 +28,7 @@ export ETCD=${ETCD:-external}
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/manifests.sh"
 . "$STEP_LIB/node/next-boot.sh"
+. "$STEP_LIB/node/static-pods.sh"
 . "$STEP_LIB/packages/manager.sh"
 . "$here/cluster.sh"
 . "$here/disks.sh"
@@ -109,7 +110,8 @@ tell_differences() {
   if [ -e "$recorded_before" ] && flock --nonblock /run/kubeadm-ha-locks/step true 2>/dev/null; then
     printf 'fault\ta step was interrupted, so changes by hand cannot be seen\trun "pulumi up" again\n'
   else
-    changes_by_hand | of_own_role | tr ' ' '\t'
+    # A second manifest is a trouble, which cannot be accepted. The record has a name only up to its first space.
+    changes_by_hand | of_own_role | grep -vxFf <(second_manifests | sed 's/ .*//; s/.*/new &\nchanged &/') | tr ' ' '\t'
   fi
 }
 
@@ -168,6 +170,7 @@ if reasons=$(reboot_reasons 2>>"$STEP_LOG"); then fact reboot "$reasons"; fi
 tell_units
 if [ "$ROLE" != load-balancer ]; then tell_next_boot; fi
 tell_differences
+if [[ $ROLE == master || $ROLE == etcd ]]; then check_second_manifests | sed 's/^/trouble\t/'; fi
 if [ "$ROLE" != worker ]; then has_programs curl || exit 0; fi
 case $ROLE in
   load-balancer) tell_balancer ;;
