@@ -109,5 +109,29 @@ describePart(
             assert.match(await on("m1", "pgrep -a kube-apiserver"), /(?=.*--secure-port=6444)(?=.*--event-ttl=2h)/);
             await cluster.isSettled();
         });
+
+        it("refuses a new argument beside a copy of the manifest, until the advice of status is followed", async () => {
+            // kubelet restarts the API server when the copy comes, and when it goes.
+            const withRestart = (command) =>
+                on(
+                    "m1",
+                    `old=$(pgrep -x kube-apiserver); ${command} || exit
+                    for _ in $(seq 60); do [ "$(pgrep -x kube-apiserver)" = "$old" ] || break; sleep 1; done
+                    for _ in $(seq 120); do kubectl --kubeconfig /etc/kubernetes/admin.conf get --raw /readyz && exit; sleep 1; done
+                    exit 1`,
+                );
+            const file = "/etc/kubernetes/manifests/kube-apiserver.yaml";
+            const change = cluster.kubeadmWith({
+                clusterConfiguration: { apiServer: { extraArgs: [{ name: "event-ttl", value: "3h" }] } },
+            });
+            await withRestart(`cp ${file} ${file}.bak`);
+            const { stdout } = cluster.stack.command("status");
+            assert.match(stdout, /^red .*kube-apiserver\.yaml\.bak defines/m);
+            assert.doesNotMatch(stdout, /accept-changes/);
+            cluster.upFails(change, /kube-apiserver\.yaml\.bak defines/);
+            await withRestart(/'(mv [^']+)'/.exec(stdout)?.[1]);
+            cluster.up(change);
+            assert.match(await on("m1", "pgrep -a kube-apiserver"), /--event-ttl=3h/);
+        });
     },
 );
