@@ -177,7 +177,7 @@ function isAttempt(urn: string): boolean {
     return (
         types.includes(clusterType) &&
         types.includes(stashType) &&
-        (name.endsWith(attemptSuffix) || /-(drains|drains-ended|taints-applied)$/.test(name))
+        (name.endsWith(attemptSuffix) || /-(drains|drains-ended|taints-applied|unready-nodes)$/.test(name))
     );
 }
 

@@ -44,6 +44,7 @@ import { FirstMaster } from "./firstMaster";
 import { knownAddresses, type LateClusterArgs } from "./lateAddresses";
 import { installAddons } from "./phases/addons";
 import { beforeDeletes } from "./phases/beforeDeletes";
+import { restartedNodes, waitForChangedNodes } from "./phases/changedNodes";
 import { upgradeAdoptedContainerd } from "./phases/containerd";
 import { guardDeletion } from "./phases/deletionGuard";
 import { recordDrains } from "./phases/drains";
@@ -51,7 +52,6 @@ import { checkEtcd, configureSnapshotStore, createExternalEtcd } from "./phases/
 import { checkLocalVolumes } from "./phases/localVolumes";
 import { patchHosts } from "./phases/maintenanceRound";
 import { joinMasters, stageMasters, updateMasters } from "./phases/masters";
-import { waitForNewNodes } from "./phases/newNodes";
 import { drainLeavingNodes } from "./phases/removal";
 import { createSharedResources, type SharedResources } from "./phases/sharedResources";
 import { snapshotOnNewMaster } from "./phases/snapshot";
@@ -83,7 +83,7 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     const firstMaster = new FirstMaster(name, plan, child);
     const run = new Run(inputs, cluster, resources, firstMaster, checkAgainstState);
     const adoptionGuard = new AdoptionGuard(run);
-    const drains = recordDrains(run); // also uncordons the nodes whose removal is taken back
+    const drains = recordDrains(run); // also uncordons the nodes whose drain is taken back
     const shared = createSharedResources(run, drains.waits, adoptionGuard.beforeSteps());
 
     // Prepare these hosts, all at once. One master initializes the cluster, once in its life.
@@ -115,7 +115,8 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
 
     // Workers are prepared from the start, unless they have a new disk. Update the running ones in batches, while new ones join.
     const workers = prepareWorkers(shared, { forNewDisks: onMasterAfter([granted]) }, child);
-    updateWorkers(plan, workers, initialized, [granted, ...balancers.ready, ...updated.all, ...dnsAndProxy]);
+    const beforeWorkers = [granted, ...balancers.ready, ...updated.all, ...dnsAndProxy];
+    const allUpdated = updateWorkers(plan, workers, initialized, beforeWorkers).and(updated);
     const allJoined = joinWorkers(workers, [initialized, ...forgotten, ...updated.all, granted]).and(joined);
     upgradeAdoptedContainerd(plan, masters, workers, [...allJoined.all, ...balanced]);
     const tainted = changeTaints(run, run.resourcesSoFar());
@@ -129,7 +130,7 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     guardDeletion(onMasterAfter(allAbove()), shared.wholeCluster, child);
     const everything = [run.resourcesSoFar(), tainted, addons.objectResources()];
     const finished = beforeDeletes(run, drains, everything, async (previous) => {
-        await waitForNewNodes(run, previous);
+        await waitForChangedNodes(run, previous, await restartedNodes(run, drains, allUpdated));
         const volumes = await checkLocalVolumes(run, previous);
         await drainLeavingNodes(run, previous, drains, volumes);
         await snapshotOnNewMaster(run, previous);

@@ -43,6 +43,8 @@ export interface PreviousCluster {
     machines: Map<string, MachineRecord>;
     /** The number of the last run that drained nodes, those that were to leave, and the last such run that got to its end. */
     drains: { attempt: number; leaving: string[]; ended: number };
+    /** The nodes for which the last run has failed, because it had changed them and they were not Ready. */
+    unready: string[];
     taints?: TaintRecord;
     steps: StepInState[];
     /** The stdout of its commands, by their names. */
@@ -74,6 +76,8 @@ export interface TaintRecord {
 export interface StepInState {
     name: string;
     type: string;
+    /** Its command for an update. */
+    update?: string;
 }
 
 interface Resource extends Urn {
@@ -117,8 +121,9 @@ export function previousCluster(state: ResourceOutputs, cluster: string, id?: st
             ...(stashed("drains") as object),
             ended: Number(stashed("drains-ended") ?? 0),
         },
+        unready: (stashed("unready-nodes") as string[] | undefined) ?? [],
         taints: taints && { ...taints, applied: Number(stashed("taints-applied") ?? 0) },
-        steps: steps.map(({ type, name }) => ({ type, name })),
+        steps: steps.map(({ type, name, outputs }) => ({ type, name, update: unwrapRpcSecret(outputs.update) })),
         reports: new Map(commands.map(({ name, outputs }) => [name, String(outputs.stdout ?? "")])),
         network: networkOf(resources),
         addons: resources

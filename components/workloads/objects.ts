@@ -3,7 +3,7 @@ import type { AnyMaster } from "../ssh/anyMaster";
 /** Of a Node: what ran there before its drain. So the run after an interruption waits for the same workloads. */
 export const recordAnnotation = "kubeadm-ha/workloads";
 /** Of a Node that the program has cordoned, and not a user. */
-const cordonAnnotation = "kubeadm-ha/cordoned";
+export const cordonAnnotation = "kubeadm-ha/cordoned";
 
 const condition = (type: string, field: string): string => `.status.conditions[?(@.type=="${type}")].${field}`;
 
@@ -67,6 +67,12 @@ export function setCordon(master: AnyMaster, nodes: string[], isCordoned: boolea
 /** @param record null removes it */
 export function setRecord(master: AnyMaster, nodes: string[], record: string | null): Promise<void> {
     return master.patchNodes(nodes, { metadata: { annotations: { [recordAnnotation]: record } } });
+}
+
+/** Removes the program's annotations, but no cordon. */
+export function removeAnnotations(master: AnyMaster, nodes: string[]): Promise<void> {
+    const annotations = { [cordonAnnotation]: null, [recordAnnotation]: null };
+    return master.patchNodes(nodes, { metadata: { annotations } });
 }
 
 /** @throws Error if a PodDisruptionBudget does not allow it */

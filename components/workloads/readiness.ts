@@ -40,6 +40,16 @@ export function readyPods(workload: Owner, objects: WorkloadObject[]): number {
     return podsOf(workload, objects).filter(isReady).length;
 }
 
+/** Describes those of these workloads that should have several replicas, but have only one that is ready. */
+export function lastReplicas(workloads: Owner[], objects: WorkloadObject[]): string[] {
+    return workloads.flatMap((workload) => {
+        const replicas = Number(objects.find((one) => titleOf(one) === titleOf(workload))?.replicas);
+        return replicas > 1 && readyPods(workload, objects) === 1
+            ? `${titleOf(workload)} (1 of ${replicas} ready)`
+            : [];
+    });
+}
+
 /** One pod of each workload that has several ready ones, all on this node. */
 export function podsToMoveFirst({ workloads }: DrainRecord, podsOnNode: WorkloadObject[]): WorkloadObject[] {
     return workloads.flatMap((workload) => {

@@ -3,18 +3,21 @@ import type { DrainConfig } from "../../config/schema/cluster";
 import { waitFor } from "../pulumi/waiting";
 import type { AnyMaster } from "../ssh/anyMaster";
 import {
+    cordonAnnotation,
     evict,
     listNamespacesOf,
     listNodes,
     listPodsOn,
     type NodeObject,
     recordAnnotation,
+    removeAnnotations,
     setCordon,
     setRecord,
 } from "./objects";
 import {
     affectedWorkloads,
     type DrainRecord,
+    lastReplicas,
     missingAgents,
     parseRecord,
     podsToMoveFirst,
@@ -68,6 +71,9 @@ export class WorkloadWatch {
                 ...(saved?.workloads ?? []),
                 ...affected.map((one) => ({ ...one, ready: readyPods(one, objects) })),
             ];
+            for (const description of lastReplicas(affected, objects)) {
+                pulumi.log.warn(`The drain of ${name} evicts the last ready replica of ${description}`, this.cluster);
+            }
             const record = { rollout, bootId, agents: readyAgents(pods), ...saved, workloads };
             await setRecord(this.master, [name], JSON.stringify(record));
             return record;
@@ -97,28 +103,48 @@ export class WorkloadWatch {
         }
     }
 
-    /** For nodes that no longer leave. */
-    async takeBack(names: string[]): Promise<void> {
-        await Promise.allSettled([this.uncordon(names), setRecord(this.master, names, null)]);
+    /**
+     * Uncordons nodes after a drain that has not gone on. It leaves those as they are that somebody else has cordoned.
+     * @param keepsCordon whether this run continues the node's drain
+     */
+    async uncordon(names: string[], keepsCordon: (node: NodeObject) => boolean = () => false): Promise<void> {
+        const own = (await this.nodesToUncordon(names)).filter((node) => node.ownCordon && !keepsCordon(node));
+        await setCordon(this.master, namesOf(own), false).catch((error) => this.warnOfCordons(namesOf(own), error));
     }
 
-    /** Leaves those as they are that somebody else has cordoned. */
-    async uncordon(names: string[]): Promise<void> {
+    /**
+     * Removes all that drains have left on these nodes: the program's cordon, and the record of the workloads.
+     * @throws RunError if a node keeps that
+     */
+    async clearDrains(hosts: { name: string; drained: boolean }[]): Promise<void> {
+        const marked = (await this.nodesToUncordon(namesOf(hosts))).filter((node) => node.ownCordon || node.record);
+        const drained = new Set(namesOf(hosts.filter((host) => host.drained)));
+        const cordoned = marked.filter(({ name, ownCordon }) => ownCordon && !drained.has(name));
         try {
-            const own = (await listNodes(this.master)).filter(
-                ({ name, ownCordon }) => ownCordon && names.includes(name),
-            );
-            await setCordon(
-                this.master,
-                own.map(({ name }) => name),
-                false,
-            );
+            await setCordon(this.master, namesOf(cordoned), false);
+            await removeAnnotations(this.master, namesOf(marked));
         } catch (error) {
-            pulumi.log.warn(
-                `${names.join(", ")} may stay cordoned (${(error as Error).message}). Use 'kubectl uncordon'`,
-                this.cluster,
+            throw new pulumi.RunError(
+                `${namesOf(marked).join(", ")} may still be cordoned after a drain, and cannot be changed (${(error as Error).message}). Fix that, then run 'pulumi up' again.`,
             );
         }
+    }
+
+    private async nodesToUncordon(names: string[]): Promise<NodeObject[]> {
+        const wanted = new Set(names);
+        const list = (): Promise<NodeObject[]> => listNodes(this.master);
+        const nodes = await list()
+            .catch(list)
+            .catch((error) => this.warnOfCordons(names, error));
+        return nodes?.filter(({ name }) => wanted.has(name)) ?? [];
+    }
+
+    private warnOfCordons(names: string[], { message }: Error): undefined {
+        const nodes = names.length > 3 ? "Nodes that were drained" : names.join(", ");
+        pulumi.log.warn(
+            `${nodes} may stay cordoned (${message}). If 'kubectl get nodes' shows that, run 'kubectl uncordon NAME' and 'kubectl annotate node NAME ${cordonAnnotation}-'`,
+            this.cluster,
+        );
     }
 
     /** For a node that takes pods again. @throws RunError if the run must stop */
@@ -235,4 +261,8 @@ export class WorkloadWatch {
             this.cluster,
         );
     }
+}
+
+function namesOf(nodes: { name: string }[]): string[] {
+    return nodes.map(({ name }) => name);
 }

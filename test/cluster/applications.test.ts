@@ -110,8 +110,8 @@ describePart("applications", { version: from, application: true }, () => {
         await cluster.lab.ssh(cluster.workers[0], "cat >/etc/cni/net.d/10-calico.conflist", { stdin: foreign });
         cluster.apply(deployment("stuck", 1, 0, [`nodeName: ${cluster.workers[0]}`]) + webhook);
         await cluster.lab.up(["m5"]);
-        assert.match(
-            cluster.upWithHosts({ w5: { host: cluster.addressOf("m5") } }),
+        cluster.upFails(
+            cluster.hostsWith({ w5: { host: cluster.addressOf("m5") } }),
             /in vain for w5 to become Ready.*webhook "policy.example.com"/s,
         );
         const { status, output } = cluster.stack.status();

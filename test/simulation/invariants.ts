@@ -176,7 +176,7 @@ export class RunCheck {
     /** @param output of the run */
     result(output: string) {
         this.add(output.includes("PRIVATE KEY") && "the output has a private key");
-        const hasSaid = /(no node can run|in vain for) Deployment shop\/web/.test(output);
+        const hasSaid = /(no node can run|in vain for|last ready replica of) Deployment shop\/web/.test(output);
         return [...this.faults].filter((fault) => fault !== noReplica || !hasSaid);
     }
 }

@@ -12,38 +12,13 @@ interface OpenFault {
 const repeated = { edits: [] };
 const takenBack = { edits: [takeBack] };
 const goesOn = { flags: ["--continue-on-error"] };
-const leftCordoned = /^the run ends with 0, but (the mark of a cordon on \w+ is true|\w+ is cordoned)/.source;
 
 /** Faults of the product that are not mended yet. The story of each must still fail. */
 export const openFaults: OpenFault[] = [
     {
-        title: "a run ends with 0 although a node that it has joined or restarted is not Ready, or has no Node",
-        story: [{ edits: ["gives w1 a new instance"], trouble: "the Node vanishes", at: "w1: prepare" }, repeated],
-        pattern:
-            /^the run ends with 0, but \w+, which it has changed, is not Ready\n.*the Node (stays NotReady|vanishes)/s,
-    },
-    {
-        title: "a node stays cordoned if its removal fails, and is taken back",
-        story: [{ edits: ["removes w2"], trouble: "a step fails", at: "w2: leave", ...goesOn }, takenBack],
-        pattern: new RegExp(`${leftCordoned}.*\\nThe user [^\\n]*(removes|replaces|${takeBack})[^\\n]*At "`, "s"),
-    },
-    {
-        title: "a node stays cordoned if a round is interrupted while a replica moves, and is taken back",
-        story: [
-            { edits: ["starts a patch round"], trouble: "Ctrl-C", at: "the run waits with w2 cordoned" },
-            takenBack,
-        ],
-        pattern: new RegExp(`${leftCordoned}.*At "the run waits with`, "s"),
-    },
-    {
         title: "a master stays out of the cluster if the run with 'lost: true' fails, and is taken back",
         story: [{ edits: ["loses m2"], trouble: "Ctrl-C", at: "m1: forget has ended" }, takenBack],
         pattern: /^the run ends with 0, but the list of (Nodes|etcd members) .*loses m2[^\n]*At "/s,
-    },
-    {
-        title: "a rollout drains the last replica without a word if the Node of the other worker is gone",
-        story: [{ edits: ["upgrades Kubernetes"], trouble: "the Node vanishes", at: "w2: before the run" }, repeated],
-        pattern: /^the application has no replica\n.*(upgrades|patch round)[^\n]*At "w\d: [^"]*", the (Node|host)/s,
     },
 ];
 
@@ -65,6 +40,26 @@ export const mendedFaults: Record<string, Story> = {
     "a node stays cordoned if its removal is interrupted in a wait, and is taken back": [
         { edits: ["removes w2"], trouble: "the engine is killed", at: "the run waits with w2 cordoned" },
         takenBack,
+    ],
+    "a run ends with 0 although a worker with a new disk has no Node": [
+        { edits: ["gives w1 a new instance"], trouble: "the Node vanishes", at: "w1: prepare" },
+        repeated,
+    ],
+    "a run ends with 0 although a node that it has restarted is not Ready": [
+        { edits: ["sets maxPods"], trouble: "the Node stays NotReady", at: "w1: maintain has ended" },
+        repeated,
+    ],
+    "a node stays cordoned if its removal fails, and is taken back": [
+        { edits: ["removes w2"], trouble: "a step fails", at: "w2: leave", ...goesOn },
+        takenBack,
+    ],
+    "a node stays cordoned if a round is interrupted while a replica moves, and is taken back": [
+        { edits: ["starts a patch round"], trouble: "Ctrl-C", at: "the run waits with w2 cordoned" },
+        takenBack,
+    ],
+    "a rollout drains the last replica without a word if the Node of the other worker is gone": [
+        { edits: ["upgrades Kubernetes"], trouble: "the Node vanishes", at: "w2: before the run" },
+        repeated,
     ],
     "a taint is never set after a run with --target": [
         { edits: ["taints w2"], flags: ["--target", "**-w2-host**"] },

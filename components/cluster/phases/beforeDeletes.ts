@@ -28,7 +28,7 @@ export function beforeDeletes(
         }
         const hasSucceeded = await run.work.mayFollow((await resources).flat());
         await waits.finished();
-        drains.end(hasSucceeded);
+        await drains.end(hasSucceeded);
         requireNoFailure();
         return hasSucceeded ? last(previous) : refuseLeaving(leavingHosts(run.plan, previous).map(({ name }) => name));
     });

@@ -24,8 +24,8 @@ export function updateWorkers(
     workers: Worker[],
     initialized: HostStep,
     after: pulumi.Resource[],
-): void {
-    inBatches(workers, batchSize(upgrade, workers.length), (worker, earlier) =>
+): Rollout<Worker> {
+    return inBatches(workers, batchSize(upgrade, workers.length), (worker, earlier) =>
         worker.reconcile(initialized, [...after, ...earlier]),
     );
 }

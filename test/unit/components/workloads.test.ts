@@ -2,8 +2,14 @@ import { strict as assert } from "node:assert";
 import { mock } from "node:test";
 import { dueRollouts } from "../../../components/cluster/phases/dueRollouts";
 import { AnyMaster } from "../../../components/ssh/anyMaster";
-import { problemOfNewNodes } from "../../../components/workloads/newNodes";
-import { missingAgents, parseRecord, podsToMoveFirst, shortfalls } from "../../../components/workloads/readiness";
+import {
+    lastReplicas,
+    missingAgents,
+    parseRecord,
+    podsToMoveFirst,
+    shortfalls,
+} from "../../../components/workloads/readiness";
+import { waitUntilReady } from "../../../components/workloads/readyNodes";
 import { WorkloadWatch } from "../../../components/workloads/workloadWatch";
 import { planCluster } from "../../../config/clusterPlan";
 import { smallCluster } from "../../support/configs/examples";
@@ -84,6 +90,12 @@ describe("the wait for workloads", () => {
         );
     });
 
+    it("knows when a drain takes the last ready one of several replicas", () => {
+        const last = (...objects) => lastReplicas(record.workloads, objects).join();
+        assert.equal(last(deployment("2"), pod(), pending), "Deployment a/web (1 of 2 ready)");
+        assert.deepEqual([last(deployment("2"), pod(), pod()), last(deployment("1"), pod())], ["", ""]);
+    });
+
     it("can stop for a pod that finds no node, but not while its node is cordoned for a rollout", async () => {
         const watch = watchOf({ nodes: [{ bootId: "first" }], pods: [agent()], "pods,": [pod(), pending] });
         await assert.rejects(
@@ -150,6 +162,33 @@ describe("the wait for workloads", () => {
     });
 });
 
+describe("what drains leave on nodes", () => {
+    const nodes = [
+        { name: "own", ownCordon: "true" },
+        { name: "drained", ownCordon: "true" },
+        { name: "recorded", record: "{}" },
+        { name: "others", unschedulable: "true" },
+        { name: "leaving", ownCordon: "true" },
+    ];
+    const staying = nodes.slice(0, -1).map(({ name }) => ({ name, drained: name === "drained" }));
+
+    it("is removed, but the cordons of others and of the configuration stay", async () => {
+        const patches = [];
+        const patchNodes = async (names, { spec }) => void patches.push([names, spec?.unschedulable]);
+        await new WorkloadWatch({ ...masterWith({ nodes }), patchNodes }, {}).clearDrains(staying);
+        assert.deepEqual(patches, [
+            [["own"], false],
+            [["own", "drained", "recorded"], undefined],
+        ]);
+    });
+
+    it("fails the run if it stays", () => {
+        const patchNodes = () => Promise.reject(new Error("denied"));
+        const watch = new WorkloadWatch({ ...masterWith({ nodes }), patchNodes }, {});
+        return assert.rejects(watch.clearDrains(staying), /own, drained, recorded may still be cordoned.*denied/);
+    });
+});
+
 describe("a new node that is not Ready", () => {
     it("is named with what kubelet, its pods and their DaemonSets say", async () => {
         const master = masterWith({
@@ -158,15 +197,18 @@ describe("a new node that is not Ready", () => {
             events: [{ name: "net", message: "refused" }],
         });
         assert.match(
-            await problemOfNewNodes(master, ["w1"], 0),
+            (await waitUntilReady(master, ["w1"], 0)).description,
             /w1: no network\nPod a\/p: ImagePullBackOff\nDaemonSet net: refused/,
         );
     });
 
     it("can be one that has no Node", async () => {
         const master = masterWith({ nodes: [{ name: "w1", ready: "True" }], pods: [], events: [] });
-        assert.match(await problemOfNewNodes(master, ["w1", "w2"], 0), /for w2 to become Ready.\nw2: .* has no Node/);
-        assert.equal(await problemOfNewNodes(master, ["w1"], 0), undefined);
+        assert.match(
+            (await waitUntilReady(master, ["w1", "w2"], 0)).description,
+            /for w2 to become Ready.\nw2: .* has no Node/,
+        );
+        assert.equal(await waitUntilReady(master, ["w1"], 0), undefined);
     });
 });
 

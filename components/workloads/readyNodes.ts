@@ -7,31 +7,52 @@ import { causeOf, isReady } from "./readiness";
 const noNode =
     "it has joined, but has no Node. A cloud controller deletes Nodes whose machines it cannot find: check their names and providerId, then restart kubelet on the host";
 
-/** Waits until these nodes are Ready. Otherwise, returns the problem with its causes. @param cluster shows the progress */
-export async function problemOfNewNodes(
+/** A first run that fails has no output `kubeconfig`. */
+const lookFurther = "On a master, 'sudo kubectl --kubeconfig /etc/kubernetes/admin.conf describe nodes' shows more.";
+
+export interface UnreadyNode {
+    name: string;
+    /** Why it is not Ready. */
+    message: string;
+}
+
+export interface Unready {
+    /** Undefined if no master has answered. */
+    nodes?: UnreadyNode[];
+    /** With the causes. */
+    description: string;
+}
+
+/** Waits until these nodes are Ready. Otherwise, returns the problem. @param cluster shows the progress */
+export async function waitUntilReady(
     master: AnyMaster,
     names: string[],
     seconds: number,
     cluster?: pulumi.Resource,
-): Promise<string | undefined> {
-    let first: { name: string; message: string } | undefined;
+): Promise<Unready | undefined> {
+    let unready: UnreadyNode[] | undefined;
     const findMissing = async (): Promise<string[]> => {
         const nodes = new Map((await listNodes(master)).map((node) => [node.name, node]));
-        const unready = names
+        unready = names
             .map((name) => nodes.get(name) ?? { name, ready: "", message: noNode })
             .filter(({ ready }) => ready !== "True");
-        [first] = unready;
         return unready.map(({ name }) => `${name} to become Ready`);
     };
     const missing = await waitFor(findMissing, seconds, cluster);
     if (missing.length === 0) {
         return undefined;
     }
+    const first = unready?.[0];
     const causes = first
         ? [`${first.name}: ${first.message}`, ...(await causesOn(master, first.name).catch(() => []))]
         : [];
     const problem = `The run has waited ${seconds} s in vain for ${missing.slice(0, 10).join(", ")}.`;
-    return [problem, ...causes, "Look at 'kubectl describe nodes'."].join("\n");
+    return { nodes: unready, description: [problem, ...causes, lookFurther].join("\n") };
+}
+
+/** Source: kubernetes/pkg/kubelet/kubelet.go, updateRuntimeUp */
+export function lacksNetwork({ message }: UnreadyNode): boolean {
+    return message.includes("runtime network not ready");
 }
 
 export async function hasReadyNode(master: AnyMaster): Promise<boolean> {
