@@ -43,7 +43,7 @@ export function readyPods(workload: Owner, objects: WorkloadObject[]): number {
 /** Describes those of these workloads that should have several replicas, but have only one that is ready. */
 export function lastReplicas(workloads: Owner[], objects: WorkloadObject[]): string[] {
     return workloads.flatMap((workload) => {
-        const replicas = Number(objects.find((one) => titleOf(one) === titleOf(workload))?.replicas);
+        const replicas = Number(replicasOf(workload, objects));
         return replicas > 1 && readyPods(workload, objects) === 1
             ? `${titleOf(workload)} (1 of ${replicas} ready)`
             : [];
@@ -79,8 +79,7 @@ export interface Shortfall {
 export function shortfalls({ workloads }: DrainRecord, objects: WorkloadObject[]): Shortfall[] {
     return workloads.flatMap((workload) => {
         const pods = podsOf(workload, objects);
-        const replicas = objects.find((one) => titleOf(one) === titleOf(workload))?.replicas;
-        const wanted = Math.min(workload.ready, Number(replicas ?? pods.length));
+        const wanted = Math.min(workload.ready, Number(replicasOf(workload, objects) ?? pods.length));
         const unready = pods.filter((pod) => !isReady(pod));
         const ready = pods.length - unready.length;
         const description = `${titleOf(workload)} (${[`${ready} of ${wanted} ready`, ...new Set(unready.map(causeOf))].join(", ")})`;
@@ -120,6 +119,10 @@ export function isReady({ ready, deleted }: WorkloadObject): boolean {
 /** Why a pod is not ready, in one word. */
 export function causeOf({ notScheduled, initWaiting, waiting }: WorkloadObject): string {
     return (notScheduled || initWaiting || waiting || "starting").split(" ")[0];
+}
+
+function replicasOf(workload: Owner, objects: WorkloadObject[]): string | undefined {
+    return objects.find((one) => titleOf(one) === titleOf(workload))?.replicas;
 }
 
 function podsOf(workload: Owner, objects: WorkloadObject[]): WorkloadObject[] {
