@@ -1,6 +1,6 @@
 import { Command, InvalidArgumentError, Option } from "commander";
+import { commandLine } from "../config/commandLine";
 import { version } from "../package.json";
-import { commandLine } from "./commandLine";
 import type { Backends, Stack, StackOptions } from "./stack/stack";
 
 /** What a clone does differently from the npm package. */

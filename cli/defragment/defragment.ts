@@ -1,6 +1,6 @@
 import { shellSettings } from "../../components/hostFiles/hostSettings";
 import { lastLine } from "../../components/ssh/lastLine";
-import { commandLine } from "../commandLine";
+import { commandLine } from "../../config/commandLine";
 import type { Outcome, StepRun } from "../hostSteps";
 import type { ClusterInState, HostInState } from "../stack/clusterInState";
 

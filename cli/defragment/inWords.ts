@@ -1,4 +1,4 @@
-import { fullEtcd } from "../etcdQuota";
+import { fullEtcd } from "../../components/hostFiles/etcdQuota";
 import { table } from "../table";
 import type { Defragmented } from "./defragment";
 

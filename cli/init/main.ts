@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { normalize, resolve } from "node:path";
+import { commandLine } from "../../config/commandLine";
 import { fullPath } from "../../config/files/readText";
-import { commandLine } from "../commandLine";
 import type { Backends } from "../stack/stack";
 import { Backend } from "./backend";
 import { ciSetUp } from "./ci";

@@ -1,5 +1,5 @@
 import { type Failure, failedAtInWords, seemsToRun } from "../../components/ssh/failure";
-import { commandLine } from "../commandLine";
+import { commandLine } from "../../config/commandLine";
 import { type Outcome, runStep } from "../hostSteps";
 import type { ClusterInState, HostInState } from "../stack/clusterInState";
 import { onlyCluster } from "../stack/stack";

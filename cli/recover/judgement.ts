@@ -1,5 +1,5 @@
 import type { Failure } from "../../components/ssh/failure";
-import { commandLine } from "../commandLine";
+import { commandLine } from "../../config/commandLine";
 import { notLostInWords } from "./notLost";
 import type { Member, Survey } from "./survey";
 

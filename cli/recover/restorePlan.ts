@@ -1,5 +1,5 @@
 import { type Failure, seemsToRun } from "../../components/ssh/failure";
-import { commandLine } from "../commandLine";
+import { commandLine } from "../../config/commandLine";
 import { type ListedSnapshots, type Snapshot, snapshotsInWords } from "../snapshots";
 import type { ClusterInState, HostInState } from "../stack/clusterInState";
 import { notLostInWords } from "./notLost";

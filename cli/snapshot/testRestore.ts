@@ -1,4 +1,4 @@
-import { commandLine } from "../commandLine";
+import { commandLine } from "../../config/commandLine";
 import { complete, runStep } from "../hostSteps";
 import { snapshotKeyFile } from "../snapshotKeyFile";
 import { listSnapshots } from "../snapshots";

@@ -1,9 +1,14 @@
+import {
+    type ClusterStatus,
+    type EtcdStatus,
+    type HostStatus,
+    networkParts,
+} from "../../components/hostReport/clusterStatus";
+import type { NetworkPart } from "../../components/hostReport/podNetwork";
 import { failedAtInWords } from "../../components/ssh/failure";
 import type { Finding } from "../findings";
 import { findingsInWords, worstOf } from "../findings";
-import type { NetworkPart } from "../podNetwork";
 import { table } from "../table";
-import { type ClusterStatus, type EtcdStatus, type HostStatus, networkParts } from "./clusterStatus";
 
 export const titles = ["host", "", "role", "state", "version", "etcd", "certificates"];
 

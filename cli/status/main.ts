@@ -1,11 +1,11 @@
 import { placesOf } from "../../components/hostFiles/places";
+import { askForStatus } from "../../components/hostReport/askForStatus";
+import { type ClusterStatus, statusOf } from "../../components/hostReport/clusterStatus";
+import { problemsOf } from "../../components/hostReport/problems";
 import { exitStatusOf, type Finding } from "../findings";
 import type { Stack } from "../stack/stack";
-import { askForStatus } from "./ask";
-import { type ClusterStatus, statusOf } from "./clusterStatus";
 import { inWords } from "./inWords";
 import { pageOf } from "./page";
-import { problemsOf } from "./problems";
 import { drawTopology } from "./topology";
 
 type Form = Partial<Record<"json" | "html" | "svg", boolean>>;

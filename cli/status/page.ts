@@ -1,6 +1,6 @@
+import type { ClusterStatus, HostStatus } from "../../components/hostReport/clusterStatus";
 import type { Finding } from "../findings";
 import { inOrder, worstOf } from "../findings";
-import type { ClusterStatus, HostStatus } from "./clusterStatus";
 import { headingOf, hostRow, networkLine, titles } from "./inWords";
 import { drawTopology, escapeXml } from "./topology";
 

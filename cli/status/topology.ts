@@ -1,6 +1,6 @@
+import { type ClusterStatus, type HostStatus, networkParts } from "../../components/hostReport/clusterStatus";
 import type { Finding } from "../findings";
 import { worstOf } from "../findings";
-import { type ClusterStatus, type HostStatus, networkParts } from "./clusterStatus";
 import { partInWords, stateOf } from "./inWords";
 
 /** Pixels. */

@@ -1,7 +1,7 @@
+import type { NetworkPart, PodNetwork } from "../../components/hostReport/podNetwork";
+import { commandLine } from "../../config/commandLine";
 import { networkAddonNames, networkAddons } from "../../config/networkAddons";
-import { commandLine } from "../commandLine";
 import type { Finding } from "../findings";
-import type { NetworkPart, PodNetwork } from "../podNetwork";
 import type { Probe, ProbeResult } from "./probes";
 import type { NodeResult, Verification } from "./verify";
 

@@ -1,4 +1,4 @@
-import { commandLine } from "../commandLine";
+import { commandLine } from "../../config/commandLine";
 import { label } from "./objects";
 import type { RunScript } from "./scripts";
 

@@ -1,6 +1,6 @@
 import { strict as assert } from "node:assert";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { ClusterStatus } from "../../cli/status/clusterStatus";
+import type { ClusterStatus } from "../../components/hostReport/clusterStatus";
 import { holders, onMasters, virtualAddress } from "../support/lab/loadBalancers";
 import { cluster, describePart } from "../support/lab/parts";
 

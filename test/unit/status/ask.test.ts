@@ -1,6 +1,6 @@
 import { strict as assert } from "node:assert";
-import { askForStatus } from "../../../cli/status/ask";
 import { placesOf } from "../../../components/hostFiles/places";
+import { askForStatus } from "../../../components/hostReport/askForStatus";
 import { HostRunner } from "../../../components/ssh/hostRunner";
 import { planCluster } from "../../../config/clusterPlan";
 import { smallCluster } from "../../support/configs/examples";

@@ -1,13 +1,13 @@
 import { strict as assert } from "node:assert";
 import { exitStatusOf, inOrder } from "../../../cli/findings";
-import { podNetworkOf } from "../../../cli/podNetwork";
-import { statusOf } from "../../../cli/status/clusterStatus";
 import { networkLine } from "../../../cli/status/inWords";
 import { pageOf } from "../../../cli/status/page";
-import { problemsOf } from "../../../cli/status/problems";
 import { drawTopology } from "../../../cli/status/topology";
 import { placesOf } from "../../../components/hostFiles/places";
+import { statusOf } from "../../../components/hostReport/clusterStatus";
 import { parseAnswer } from "../../../components/hostReport/hostAnswer";
+import { podNetworkOf } from "../../../components/hostReport/podNetwork";
+import { problemsOf } from "../../../components/hostReport/problems";
 import { planCluster } from "../../../config/clusterPlan";
 import type { ClusterConfig } from "../../../config/schema/cluster";
 import { smallCluster } from "../../support/configs/examples";

@@ -1,12 +1,12 @@
 import { strict as assert } from "node:assert";
-import { statusOf } from "../../../cli/status/clusterStatus";
 import { inWords } from "../../../cli/status/inWords";
 import { pageOf } from "../../../cli/status/page";
-import { problemsOf } from "../../../cli/status/problems";
 import { drawTopology } from "../../../cli/status/topology";
 import { placesOf } from "../../../components/hostFiles/places";
 import type { AskedHost } from "../../../components/hostReport/askHosts";
+import { statusOf } from "../../../components/hostReport/clusterStatus";
 import { parseAnswer } from "../../../components/hostReport/hostAnswer";
+import { problemsOf } from "../../../components/hostReport/problems";
 import type { FailedAt } from "../../../components/ssh/failure";
 import { planCluster } from "../../../config/clusterPlan";
 import { smallCluster } from "../../support/configs/examples";

@@ -1,12 +1,15 @@
-import type { Place } from "../../components/hostFiles/places";
-import { type AskedHost, askHosts, state } from "../../components/hostReport/askHosts";
-import type { ClusterHosts } from "../stack/clusterHosts";
+import type { Place } from "../hostFiles/places";
+import type { Login } from "../ssh/runOnHosts";
+import { type AskedHost, askHosts, state } from "./askHosts";
 
 /**
  * Asks all hosts for their state. The pod network takes most of the queries, and is the same on all masters. So the others
  * read it only if the first one cannot.
  */
-export async function askForStatus(places: Place[], loginOf: ClusterHosts["loginOf"]): Promise<AskedHost[]> {
+export async function askForStatus(
+    places: Place[],
+    loginOf: (name: string) => Login | undefined,
+): Promise<AskedHost[]> {
     const others = places.filter(({ role }) => role === "master").slice(1);
     const brief = (place: Place): Place =>
         others.includes(place) ? { ...place, settings: `${place.settings}ALONE='yes'\n` } : place;

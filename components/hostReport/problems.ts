@@ -1,8 +1,6 @@
-import { differenceInWords } from "../../components/hostReport/hostAnswer";
-import { failedAtInWords } from "../../components/ssh/failure";
-import { commandLine } from "../commandLine";
-import { fullEtcd } from "../etcdQuota";
-import type { Finding } from "../findings";
+import { commandLine } from "../../config/commandLine";
+import { fullEtcd } from "../hostFiles/etcdQuota";
+import { failedAtInWords } from "../ssh/failure";
 import {
     type ClusterStatus,
     type EtcdStatus,
@@ -10,6 +8,8 @@ import {
     type LoadBalancerStatus,
     networkParts,
 } from "./clusterStatus";
+import type { Finding } from "./finding";
+import { differenceInWords } from "./hostAnswer";
 
 /** Days before the expiry of a certificate. Pulumi renews the masters' certificates earlier, if `pulumi up` runs. */
 const notice = { certificates: 30, cas: 180 };

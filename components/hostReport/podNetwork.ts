@@ -1,13 +1,13 @@
-import type { HostAnswer, NodeAnswer, PodAnswer, WorkloadAnswer } from "../components/hostReport/hostAnswer";
-import type { ClusterPlan } from "../config/clusterPlan";
+import type { ClusterPlan } from "../../config/clusterPlan";
 import {
     addonOfAgent,
     type NetworkAddonName,
     namedAddon,
     networkAddonNames,
     networkAddons,
-} from "../config/networkAddons";
-import type { Finding, Level } from "./findings";
+} from "../../config/networkAddons";
+import type { Finding, Level } from "./finding";
+import type { HostAnswer, NodeAnswer, PodAnswer, WorkloadAnswer } from "./hostAnswer";
 
 /** The workloads that pods need to reach each other, Services and names. */
 export interface PodNetwork {

@@ -1,17 +1,11 @@
-import type { Role } from "../../components/hostFiles/hostSettings";
-import type { WantedNode } from "../../components/hostFiles/places";
-import type { AskedHost } from "../../components/hostReport/askHosts";
-import {
-    type Difference,
-    type HostAnswer,
-    type NodeAnswer,
-    parseAnswer,
-    wordsOf,
-} from "../../components/hostReport/hostAnswer";
-import { nodeDifferences } from "../../components/hostReport/nodeDifferences";
-import type { FailedAt } from "../../components/ssh/failure";
 import type { ClusterPlan } from "../../config/clusterPlan";
-import { type NetworkPart, type PodNetwork, podNetworkOf } from "../podNetwork";
+import type { Role } from "../hostFiles/hostSettings";
+import type { WantedNode } from "../hostFiles/places";
+import type { FailedAt } from "../ssh/failure";
+import type { AskedHost } from "./askHosts";
+import { type Difference, type HostAnswer, type NodeAnswer, parseAnswer, wordsOf } from "./hostAnswer";
+import { nodeDifferences } from "./nodeDifferences";
+import { type NetworkPart, type PodNetwork, podNetworkOf } from "./podNetwork";
 
 /** The state of a cluster and its hosts. `npm run status -- --json` prints it. */
 export interface ClusterStatus {
