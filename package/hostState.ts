@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
 import type { CreateResult, DiffResult, ReadResult } from "@pulumi/pulumi/provider";
 import type { HostStateInputs } from "../components/nodes/hostStates";
+import { revealed } from "../components/pulumi/markedSecrets";
 import type { Operations } from "./operations";
-import { revealed } from "./secrets";
 
 /** Inputs that `check` adds to those of the program. */
 interface CheckedInputs extends HostStateInputs {

@@ -1,18 +1,18 @@
-import { createHash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import type { Unwrap } from "@pulumi/pulumi";
 import { unknownValue } from "@pulumi/pulumi/runtime/rpc";
 import { filesForPreview } from "../components/hostFiles/filesForPreview";
 import { shortDigest } from "../components/hostFiles/shortDigest";
+import { asSecretAs, revealed } from "../components/pulumi/markedSecrets";
 import { nameInUrn } from "../components/pulumi/nameInUrn";
 import { kinds } from "../components/pulumi/resourceNames";
 import { mayBeLost } from "../components/ssh/failure";
 import { NotReached } from "../components/ssh/hostRunner";
 import type { HostStepArgs } from "../components/ssh/hostStep";
 import { CommandFailed, type Connection } from "../components/ssh/sshClient";
+import { stepDigest } from "../components/ssh/stepDigest";
 import type { Operations } from "./operations";
 import { runOnHost } from "./runOnHost";
-import { asSecretAs, revealed } from "./secrets";
 
 /** The inputs of the program, with the engine's marks of secrets. */
 type Inputs = Unwrap<HostStepArgs>;
@@ -145,13 +145,12 @@ function keyOf(connection: unknown): string {
     return hostKey === unknownValue ? unknownValue : shortDigest(hostKey.split(" ", 2).join(" "));
 }
 
-/** A different address is a different host: then the step must run there, or find out that it has run. */
 function digestOf({ update = "", stdin = "", once = false, connection }: Inputs): unknown {
     const { host, port } = (revealed(connection) ?? {}) as Partial<Connection>;
-    const parts = JSON.stringify(revealed([update, once ? "" : stdin, host, port]));
-    const digest = createHash("sha256").update(parts).digest("base64");
+    const [command, input] = revealed([update, once ? "" : stdin]) as string[];
+    const isKnown = ![command, input, host, port].some((part) => String(part).includes(unknownValue));
     // In a saved plan, only an unknown secret matches a secret.
-    return asSecretAs(stdin, parts.includes(unknownValue) ? unknownValue : digest);
+    return asSecretAs(stdin, isKnown ? stepDigest(command, input, { host, port }) : unknownValue);
 }
 
 function stateOf({ connection, delete: last, lastStdin }: Inputs, checked: Checked, stdout: string): State {

@@ -1,9 +1,9 @@
 import { info } from "@pulumi/pulumi/log";
 import { DependencyResource } from "@pulumi/pulumi/resource";
+import { revealed } from "../components/pulumi/markedSecrets";
 import { nameInUrn } from "../components/pulumi/nameInUrn";
 import { HostRunner } from "../components/ssh/hostRunner";
 import { CommandFailed, type Connection } from "../components/ssh/sshClient";
-import { revealed } from "./secrets";
 
 const runner = new HostRunner();
 

@@ -12,6 +12,7 @@ import { ProgramWork } from "../pulumi/programWork";
 import { resolved } from "../pulumi/resolved";
 import type { AnyMaster } from "../ssh/anyMaster";
 import { type Chart, defaultNamespace, installChart } from "./chart";
+import { abandonedInstalls, attemptOf, type ChartAttempt, hasSucceeded, reversalsOf } from "./chartAttempts";
 import { addonValues } from "./chartValues";
 import { cilium } from "./cilium";
 import { flannel } from "./flannel";
@@ -170,14 +171,14 @@ export class Addons extends pulumi.ComponentResource {
     }
 
     private chart(name: string, chart: Chart, after: pulumi.Input<pulumi.Resource>[]): pulumi.Resource {
-        /** The release in the state, and whether its last success had the inputs with this digest. */
-        const former = async (digest: string): Promise<{ release?: AddonResource; isSame: boolean }> => {
+        /** The release in the state, and whether this attempt was its last success. */
+        const former = async (attempt: ChartAttempt): Promise<{ release?: AddonResource; isSame: boolean }> => {
             const own = (await this.inState()).filter((resource) => resource.name === name);
-            return { release: own.find(isRelease), isSame: own.some(({ outputs }) => outputs.input === digest) };
+            return { release: own.find(isRelease), isSame: hasSucceeded(own, name, attempt) };
         };
-        const beforeHelm = async (namespace: string, digest: string): Promise<void> => {
+        const beforeHelm = async (namespace: string, attempt: ChartAttempt): Promise<void> => {
             const all = await this.inState(); // empty in the first run, and if the state cannot be read
-            const { release, isSame } = await former(digest);
+            const { release, isSame } = await former(attempt);
             const mayBeBlocked = all.length > 0 && !(release && isSame);
             const master = mayBeBlocked && (await this.masterAfter(after));
             if (master) {
@@ -185,9 +186,13 @@ export class Addons extends pulumi.ComponentResource {
                 await this.work.start(freeRelease(blocked, master, this));
             }
         };
-        const release = installChart(`${this.name}-${name}`, chart, this.optionsAfter(after), beforeHelm, (digest) =>
-            former(digest).then(({ release, isSame }) => isSame && release?.outputs.allowNullValues === true),
-        );
+        const release = installChart(`${this.name}-${name}`, chart, this.optionsAfter(after), {
+            attemptName: `${this.name}-${attemptOf(name)}`,
+            reversals: async (digest) => reversalsOf(await this.inState(), name, digest),
+            beforeHelm,
+            hadNullsAllowed: (attempt) =>
+                former(attempt).then(({ release, isSame }) => isSame && release?.outputs.allowNullValues === true),
+        });
         this.charts.set(name, { release, namespace: chart.namespace ?? defaultNamespace });
         return release;
     }
@@ -264,6 +269,9 @@ export class Addons extends pulumi.ComponentResource {
 
     private async checkUninstalls(previous: AddonResource[]): Promise<void> {
         const master = this.work.mayConnect ? this.args.anyMaster : undefined;
+        for (const warning of abandonedInstalls(previous, [...this.charts.keys()])) {
+            pulumi.log.warn(warning, this);
+        }
         for (const release of previous.filter(isRelease)) {
             if (this.charts.get(release.name)?.namespace !== release.outputs.namespace) {
                 const others = [...this.objectsByAddon(previous)]

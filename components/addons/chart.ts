@@ -10,6 +10,7 @@ import { shortDigest } from "../hostFiles/shortDigest";
 import { withSecretsMarked } from "../pulumi/keepSecret";
 import { resolved } from "../pulumi/resolved";
 import { afterWork } from "../pulumi/waiting";
+import { type ChartAttempt, successOf } from "./chartAttempts";
 import { removesDefaults } from "./chartValues";
 import type { ManifestOptions } from "./manifest";
 
@@ -21,18 +22,25 @@ export interface Chart extends Omit<AddonConfig, "manifest"> {
     valuesFrom: string;
 }
 
+/** What the state tells about a release. */
+export interface ChartHistory {
+    /** Of the resource that records an attempt. */
+    attemptName: string;
+    reversals(digest: string): Promise<number>;
+    beforeHelm(namespace: string, attempt: ChartAttempt): Promise<void>;
+    /** Whether the last success was this attempt, with `allowNullValues`. */
+    hadNullsAllowed(attempt: ChartAttempt): Promise<boolean>;
+}
+
 /**
  * Installs a chart as a Helm release. Unlike the provider's `Chart`, that can be previewed while the API server is
  * unreachable, runs the chart's hooks, and keeps values that the chart generates.
- * @param beforeHelm gets a digest of the release's inputs. The state has that of the last success, under the release's name
- * @param hadNullsAllowed whether the state has the release with this digest, and with `allowNullValues`
  */
 export function installChart(
     resourceName: string,
     { name, chart, repository, version, namespace = defaultNamespace, values = {}, valuesFrom, waitSeconds }: Chart,
     { after, deletedWith, ...options }: ManifestOptions,
-    beforeHelm?: (namespace: string, digest: string) => Promise<void>,
-    hadNullsAllowed?: (digest: string) => Promise<boolean>,
+    history?: ChartHistory,
 ): Release {
     const source = isLocalChart(chart)
         ? // The provider does not see changes in a chart's files.
@@ -50,24 +58,41 @@ export function installChart(
         skipAwait: !waitSeconds,
         timeout: waitSeconds,
     };
-    // A password could be guessed with it.
-    const digest = pulumi.secret(pulumi.jsonStringify(args).apply(shortDigest));
-    const freed = resolved(digest).then((known) => beforeHelm?.(namespace, known));
-    const dependsOn = afterWork(freed, [deletedWith, ...after]);
+    const attempt = resolved(pulumi.jsonStringify(args).apply(shortDigest)).then(async (digest) => ({
+        release: `${namespace}/${name}`,
+        digest,
+        reversals: (await history?.reversals(digest)) ?? 0,
+    }));
+    /** A password could be guessed with the digest. A preview may not know it. */
+    const secretOf = (value: (known: ChartAttempt) => unknown): pulumi.Output<unknown> =>
+        pulumi.secret(pulumi.all([attempt, pulumi.jsonStringify(args)]).apply(([known]) => value(known)));
+    const earlier = afterWork(
+        attempt.then((known) => history?.beforeHelm(namespace, known)),
+        [deletedWith, ...after],
+    );
+    const { parent } = options;
+    const begun =
+        history &&
+        new pulumi.Stash(history.attemptName, { input: secretOf((known) => known) }, { parent, dependsOn: earlier });
+    const dependsOn = Promise.resolve(earlier).then((resources) => [...resources, ...(begun ? [begun] : [])]);
     // Since 4.30, the plugin keeps null anyway, and warns of this input. But removing only the input would upgrade the release.
     // The toolchain's build of the plugin is older, and sets the variable.
     const allowNullValues =
         args.allowNullValues &&
-        resolved(digest).then(async (known) =>
-            process.env.KUBEADM_HA_ALLOW_NULL_VALUES || (await hadNullsAllowed?.(known)) ? true : undefined,
+        attempt.then(async (known) =>
+            process.env.KUBEADM_HA_ALLOW_NULL_VALUES || (await history?.hadNullsAllowed(known)) ? true : undefined,
         );
+    const own = "description" in source ? source.description : undefined;
+    const description = attempt.then(({ reversals }) =>
+        reversals > 0 ? `${own ?? "chart"}, restored ${reversals}` : own,
+    );
     // In another namespace, the chart would still have the same cluster-wide objects.
     const release = new Release(
         resourceName,
-        { ...args, allowNullValues },
+        { ...args, allowNullValues, description },
         { ...options, deletedWith, dependsOn, deleteBeforeReplace: true },
     );
-    new pulumi.Stash(resourceName, { input: digest }, { parent: options.parent, dependsOn: release });
+    new pulumi.Stash(resourceName, { input: secretOf(successOf) }, { parent, dependsOn: release });
     return release;
 }
 

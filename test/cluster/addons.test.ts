@@ -55,14 +55,17 @@ describePart("add-ons", { hosts: ["m1", "w1"], creates: true }, () => {
         cluster.kubectl("--namespace=kube-system", "rollout", "status", "deployment/coredns", "--timeout=120s");
     });
 
-    it("continue after a run was killed in a chart's hook, and drop a default for []", async () => {
+    it("continue after a run was killed in a chart's hook, also if that is taken back, and drop a default for []", async () => {
         const chart = join(cluster.stack.folder, "hooked");
         cpSync(addons.greeting.chart, chart, { recursive: true });
         writeFileSync(join(chart, "templates/greeting.yaml"), hooked);
         const [before, uids] = [cluster.settings.addons, new Set()];
-        for (const hook of ["install", "upgrade"]) {
-            const values = { hook, passwords: [] };
+        const valuesWith = (hook) => ({ hook, passwords: [] });
+        const configure = (values) =>
             cluster.change({ addons: [...before, { name: "hooked", chart, namespace: "default", values }] });
+        // The last one is taken back.
+        for (const [hook, wanted = hook] of [["install"], ["upgrade"], ["mistake", "upgrade"]]) {
+            configure(valuesWith(hook));
             const engine = cluster.stack.startUp(() => {});
             cluster.kubectl("wait", "--for=create", `job/${hook}`, "--timeout=120s");
             // As the end of a CI job does. Otherwise, the plugin could finish.
@@ -77,11 +80,14 @@ describePart("add-ons", { hosts: ["m1", "w1"], creates: true }, () => {
             const read = (path) => cluster.kubectl("get", "configmap/hooked", `--output=jsonpath={${path}}`);
             uids.add(read(".metadata.uid"));
             cluster.kubectl("create", "configmap", hook);
+            const values = valuesWith(wanted);
+            configure(values);
             assert.match(cluster.up(), /continues the interrupted Helm release default\/hooked/);
             assert.deepEqual(JSON.parse(read(".data.values")), { words: "hello", ...values });
             assert.equal(uids.add(read(".metadata.uid")).size, 1);
         }
         cluster.clearPendingCreates();
+        assert.deepEqual(cluster.stack.plan(), []);
     });
 
     it("take over objects, also after an interruption and under a new name, and remove only their own", () => {
