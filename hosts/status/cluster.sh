@@ -2,6 +2,7 @@
 # What a master's own API server says about the Nodes and the pod network, for `npm run status` and `npm run verify`.
 # Prints lines with fields separated by tabs:
 #   node NAME KUBELET-VERSION CORDONED LABELS TAINTS CONDITION…
+#   node-detail NAME KEYS-OF-ANNOTATIONS WHY-IT-IS-NOT-READY
 #   workload PART KIND NAMESPACE NAME DESIRED READY SELECTOR
 #                     PART is addon, proxy, dns or other. Any DaemonSet on the hosts' network that mounts /etc/cni/net.d is
 #                     a part of the add-on, whoever has installed it. So is the agent of flannel, Calico or Cilium
@@ -21,10 +22,10 @@ ask_own_api_server() {
 # list_nodes SECONDS
 list_nodes() { ask_own_api_server "$1" get nodes --output "go-template-file=$templates/nodes.template"; }
 
-# tell_pod_network NUMBER-OF-NODES SECONDS: all its queries together may take that long.
+# tell_pod_network NODES SECONDS: NODES is what list_nodes has printed. All queries together may take that long.
 tell_pod_network() {
   local lines deadline=$((SECONDS + $2))
-  if lines=$(pod_network "$1"); then
+  if lines=$(pod_network "$(grep -c $'^node\t' <<<"$1")"); then
     printf '%s\nfact\tpod-network\tread\n' "$lines"
   else
     printf 'fact\tpod-network\tunread\n'

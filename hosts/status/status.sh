@@ -8,7 +8,7 @@
 #   trouble red|yellow WORDS ADVICE                  what is wrong with the machine, and no step repairs
 #   yellow WORDS ADVICE                              what the next boot would break
 #   node …, workload …, pod …                        from this master's API server: see cluster.sh
-#   changed|missing|new SETTING                      differs from what the steps have set up
+#   changed|missing|new SETTING [restorable]         differs from what the steps have set up
 # If it is cut short, the lines so far count. So a fact that stands for a group of facts is the last of them.
 set -uo pipefail
 here=$(dirname "$(readlink -f "$0")")
@@ -20,13 +20,14 @@ unset {http,https,all,no}_proxy {HTTP,HTTPS,ALL,NO}_PROXY
 export ETCD=${ETCD:-external}
 . "$STEP_LIB/certificates/renewal.sh"
 . "$STEP_LIB/core/finding.sh"
-. "$STEP_LIB/core/record.sh"
+. "$STEP_LIB/core/recorded-settings.sh"
 . "$STEP_LIB/etcd/raft.sh"
 . "$STEP_LIB/etcd/snapshots.sh"
 . "$STEP_LIB/load-balancer/nginx.sh"
 . "$STEP_LIB/load-balancer/virtual-ip.sh"
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/manifests.sh"
+. "$STEP_LIB/node/network-addons.sh"
 . "$STEP_LIB/node/next-boot.sh"
 . "$STEP_LIB/node/static-pods.sh"
 . "$STEP_LIB/packages/manager.sh"
@@ -107,12 +108,30 @@ tell_balancer() {
 
 # The lock is free if the step was killed.
 tell_differences() {
+  local kind setting
   if [ -e "$recorded_before" ] && flock --nonblock /run/kubeadm-ha-locks/step true 2>/dev/null; then
     printf 'fault\ta step was interrupted, so changes by hand cannot be seen\trun "pulumi up" again\n'
   else
     # A second manifest is a trouble, which cannot be accepted. The record has a name only up to its first space.
-    changes_by_hand | of_own_role | grep -vxFf <(second_manifests | sed 's/ .*//; s/.*/new &\nchanged &/') | tr ' ' '\t'
+    changes_by_hand | of_own_role | grep -vxFf <(second_manifests | sed 's/ .*//; s/.*/new &\nchanged &/') | while read -r kind setting; do
+      printf '%s\t%s\t%s\n' "$kind" "$setting" "$(! can_restore "$setting" || echo restorable)"
+    done
   fi
+}
+
+tell_address() {
+  case $ROLE in
+    master) check_moved_host "$(api_server_address)" "${ANNOUNCED_IP:-}" ;;
+    worker) check_moved_host "$(kubelet_node_ip)" "${ANNOUNCED_IP:-}" ;;
+    etcd) check_moved_host "$(argument "$etcd_manifest" advertise-client-urls 2>/dev/null | sed 's#https://##; s/:[0-9]*$//')" "$ETCD_ADDRESS" ;;
+  esac | sed 's/^/trouble\t/'
+}
+
+# The ranges of pod addresses that flannel has got for this node, and that its bridge has.
+tell_pod_ranges() {
+  [ -e "$flannel_subnet" ] || return 0
+  fact bridge-range "$(ip -4 -oneline address show cni0 2>/dev/null | awk '{ print $4; exit }')"
+  fact flannel-range "$(sed -n 's/^FLANNEL_SUBNET=//p' "$flannel_subnet")"
 }
 
 # A node that is the load balancer, too, is asked once for each role.
@@ -151,9 +170,10 @@ tell_cluster() {
   # After 45 s in all, the report is cut short (components/hostReport/askHosts.ts). The queries below get 20 s of them.
   if nodes=$(list_nodes "$([ "$api_server" = 200 ] && echo 8 || echo 4)" 2>"$STEP_LOG"); then
     echo "$nodes"
-    if [ -z "${ALONE:-}" ]; then tell_pod_network "$(wc -l <<<"$nodes")" 12 2>>"$STEP_LOG"; fi
+    fact nodes listed
+    if [ -z "${ALONE:-}" ]; then tell_pod_network "$nodes" 12 2>>"$STEP_LOG"; fi
   elif [ "$api_server" = 200 ]; then
-    (die "its API server is ready, but does not list the Nodes$(last_words)" "see 'crictl logs' of kube-apiserver on this host")
+    (die "its API server is ready, but does not list the Nodes$(last_words)" "if the error is about a certificate or a right, run 'pulumi up'; else 'kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes' on this host shows more")
   fi
 }
 
@@ -168,7 +188,11 @@ check_disks | sed 's/^/trouble\t/'
 if reasons=$(reboot_reasons 2>>"$STEP_LOG"); then fact reboot "$reasons"; fi
 [ "$(membership)" = joined ] || exit 0
 tell_units
-if [ "$ROLE" != load-balancer ]; then tell_next_boot; fi
+if [ "$ROLE" != load-balancer ]; then
+  tell_pod_ranges
+  tell_address
+  tell_next_boot
+fi
 tell_differences
 if [[ $ROLE == master || $ROLE == etcd ]]; then check_second_manifests | sed 's/^/trouble\t/'; fi
 if [ "$ROLE" != worker ]; then has_programs curl || exit 0; fi

@@ -17,11 +17,6 @@ own_version() { kubeadm config images list --config /etc/kubeadm-ha/etcd.yaml 2>
 
 add_member() { added=$(etcdctl member add "$NODE_NAME" --learner --peer-urls="https://$ETCD_ADDRESS:2380"); }
 
-promote() {
-  local id
-  id=$(own_member_id) && { is_voter "$id" || run etcdctl member promote "$id"; }
-}
-
 receive_file
 decide
 if [ "$action" = keep ]; then
@@ -42,10 +37,10 @@ if ! attempt_finished; then
   say "joins etcd as a learner"
   # For some seconds after a member was added, etcd accepts no other.
   wait_until 60 "etcd accepts the new member" add_member
-  run_member existing "$(sed -n 's/^ETCD_INITIAL_CLUSTER="\(.*\)"$/\1/p' <<<"$added")"
+  run_member existing "$(initial_cluster_in "$added")"
   mark_attempt finished
 fi
-wait_until 300 "the learner has caught up and votes" promote
+wait_until 300 "the learner has caught up and votes" promote_own_member
 etcd_endpoints=https://127.0.0.1:2379
 wait_for_member 60 "etcd is healthy"
 restrict_files

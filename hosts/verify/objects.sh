@@ -29,7 +29,7 @@ look() {
   fi
   nodes=$(list_nodes 15)
   echo "$nodes"
-  tell_pod_network "$(wc -l <<<"$nodes")" 30
+  tell_pod_network "$nodes" 30
 }
 
 create() {

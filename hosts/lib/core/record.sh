@@ -7,6 +7,8 @@ readonly lib_record=1
 
 # Lines "SETTING<tab>VALUE". settings-before is from before a step that runs, or that has not finished.
 readonly recorded=/var/lib/kubeadm-ha/settings recorded_before=/var/lib/kubeadm-ha/settings-before
+# Has a copy of each recorded file, below its whole path. `repair` restores them (recorded-settings.sh).
+readonly recorded_files=/var/lib/kubeadm-ha/settings-files
 
 # Prints the present settings: digests of files, servers in kubeconfigs, kernel settings, and sizes and times of programs.
 # Certificates that are renewed are not among them, nor the backends that the health check marks as down.
@@ -50,14 +52,31 @@ end_record() {
         for (setting in recorded) print setting "\t" recorded[setting]
       }' "$recorded_before" "$recorded.now" "$recorded" >"$recorded.new" || return 1
   else
-    mv -f "$recorded.now" "$recorded.new" || return 1
+    cp "$recorded.now" "$recorded.new" || return 1
   fi
   mv -f "$recorded.new" "$recorded"
+  copy_recorded_files 2>/dev/null || true # only a repair would miss them
   rm -f "$recorded.now" "$recorded_before"
 }
 
+# A file that was changed by hand keeps its copy. Only the values of files are digests.
+copy_recorded_files() {
+  local action file
+  install -d -m 0700 "$recorded_files"
+  (cd "$recorded_files" && find . -type f -exec sha256sum {} +) | awk '
+    FILENAME == ARGV[1] { now[$1] = $2; next }
+    FILENAME == ARGV[2] { recorded[$1] = $2; next }
+    { copy[substr($2, 2)] = $1 }
+    END {
+      for (file in copy) if (!(file in recorded)) print "remove", file
+      for (file in recorded) if (length(recorded[file]) == 64 && now[file] == recorded[file] && copy[file] != now[file]) print "copy", file
+    }' "$recorded.now" "$recorded" - | while read -r action file; do
+    if [ "$action" = copy ]; then cp --dereference --preserve=mode --parents "$file" "$recorded_files"; else rm -f "$recorded_files$file"; fi
+  done
+}
+
 # Without a record, the next step makes a new one. This is better than a wrong one.
-forget_record() { rm -f "$recorded" "$recorded".* "$recorded_before" "$recorded_before".*; }
+forget_record() { rm -rf "$recorded_files" "$recorded" "$recorded".* "$recorded_before" "$recorded_before".*; }
 
 # Prints "changed SETTING", "missing SETTING" or "new SETTING" for each difference from the record. Prints nothing while
 # a step runs, or if there is no record yet.

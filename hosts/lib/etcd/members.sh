@@ -104,6 +104,15 @@ own_member_id() {
 # is_voter NAME-OR-ID
 is_voter() { list_members | awk -v member=" $1" '$3 == "voter" && (" " $1 == member || " " $2 == member) { found = 1 } END { exit !found }'; }
 
+# Fails until this host's learner has caught up.
+promote_own_member() {
+  local id
+  id=$(own_member_id) && { is_voter "$id" || run etcdctl member promote "$id"; }
+}
+
+# initial_cluster_in ANSWER: of `etcdctl member add`.
+initial_cluster_in() { sed -n 's/^ETCD_INITIAL_CLUSTER="\(.*\)"$/\1/p' <<<"$1"; }
+
 # has_quorum_without ID: sets the variables of require_quorum_without.
 has_quorum_without() {
   probe_members || return 1

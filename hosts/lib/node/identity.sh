@@ -5,6 +5,7 @@
 readonly lib_identity=1
 . "$STEP_LIB/core/cluster-id.sh"
 . "$STEP_LIB/core/disk.sh"
+. "$STEP_LIB/core/finding.sh"
 . "$STEP_LIB/core/rollback.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/node/ca-bundle.sh"
@@ -78,9 +79,20 @@ refuse_other_name() {
 # refuse_other_address HAS WANTS: an address is empty if it is not known. etcd members identify each other by their
 # addresses, and the certificates of kubelets and API servers contain them.
 refuse_other_address() {
-  [ -z "$1" ] || [ -z "$2" ] || [ "$1" = "$2" ] \
-    || die "the address of this host cannot be changed: the cluster has $1, and the configuration says $2; nodes and etcd members keep their addresses" \
-      "set 'nodeIp: $1' on this host; to change its address, remove the host from the configuration, then add it under a new name"
+  [ -n "$1" ] && [ -n "$2" ] && [ "$1" != "$2" ] || return 0
+  refuse_red "$(check_moved_host "$@")"
+  die "the address of this host cannot be changed: the cluster has $1, and the configuration says $2; nodes and etcd members keep their addresses" \
+    "set 'nodeIp: $1' on this host; to change its address, remove the host from the configuration, then add it under a new name"
+}
+
+# check_moved_host HAS WANTS: prints a finding if this host has the configured address in place of that in the cluster. Then it
+# cannot leave by itself.
+check_moved_host() {
+  local own
+  own=" $(hostname -I 2>/dev/null) " || true
+  [[ -n $1 && -n $2 && $own == *" ${2%%,*} "* && $own != *" ${1%%,*} "* ]] || return 0
+  finding red "the address of this host cannot be changed: the cluster has $1, and the host has $2 now" \
+    "give it $1 again. Or let it join anew, which wipes it: run 'systemctl disable --now kubelet' on it; set 'lost: true' on it, and run 'pulumi up'; then replace that with 'reset: true', and run 'pulumi up' again"
 }
 
 refuse_other_port() {

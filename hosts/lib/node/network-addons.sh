@@ -26,6 +26,9 @@ readonly addon_workloads=(
   kube-system/{daemonset/cilium,deployment/cilium-operator}
 )
 
+# flannel writes it when it starts: FLANNEL_SUBNET is the address of the node's bridge, with its range.
+readonly flannel_subnet=/run/flannel/subnet.env
+
 remove_pod_links() {
   local link
   for link in "${addon_links[@]}"; do ip link delete "$link" 2>/dev/null || true; done

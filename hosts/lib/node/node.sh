@@ -33,10 +33,29 @@ is_registered() {
 # Somebody may have deleted the Node of a running worker. kubelet creates it only when it starts.
 create_missing_node() {
   can_return && is_evicted || return 0
-  say "the cluster has no Node $NODE_NAME any more: restarts kubelet, which creates it. If it had labels, run 'pulumi up --refresh'"
-  run systemctl restart kubelet
+  register_again
+}
+
+register_again() {
+  say "the cluster has no Node $NODE_NAME any more: restarts kubelet, which creates it"
+  if [ -e "$flannel_subnet" ]; then restart_pod_network; else run systemctl restart kubelet; fi
   wait_until 120 "kubelet has registered the Node" is_registered
   [ ! -e "$drained_marker" ] || run kubectl --kubeconfig "$kubelet_kubeconfig" cordon "$NODE_NAME" || die "the node could not be cordoned again"
+}
+
+# A new Node has another range of pod addresses, and no annotations. flannel reads the one and writes the others only when it
+# starts, and its bridge keeps the former range. The control plane keeps running.
+# Source: flannel, pkg/subnet/kube/kube.go (AcquireLease); containernetworking/plugins, bridge.go (ensureAddr)
+restart_pod_network() {
+  local pod
+  say "starts its pods again, with the address range of its Node"
+  run systemctl stop kubelet || true
+  for pod in $(crictl pods --quiet | grep -vxFf <(crictl pods --namespace kube-system --label tier=control-plane --quiet && echo -)); do
+    run crictl rmp --force "$pod" || true
+  done
+  rm -f "$flannel_subnet"
+  remove_pod_links
+  run systemctl start kubelet
 }
 
 # Lets only root read kubelet's settings, its unit, and etcd's data.

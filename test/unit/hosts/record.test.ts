@@ -73,6 +73,19 @@ describe("record of what the steps have set up", () => {
         assert.deepEqual(differences(), ["changed /etc/kubernetes/admin.conf"]);
     });
 
+    it("has a copy of each file as the last step has left it, with which a change is undone", () => {
+        const restore = (path) =>
+            host.run(["core/recorded-settings"], `restore_settings ${join(host.path, path)}`).status;
+        step(`echo second >${manifest}`);
+        host.write(manifest, "by hand");
+        host.write(kubelet, "by hand");
+        step();
+        assert.deepEqual([restore(manifest), restore(kubelet)], [0, 1]);
+        assert.equal(host.read(manifest), "second\n");
+        step(`rm ${manifest}`);
+        assert.equal(run("find var/lib/kubeadm-ha/settings-files -type f"), "");
+    });
+
     function step(change = ":"): void {
         run(`begin_record; ${change}; end_record`);
     }

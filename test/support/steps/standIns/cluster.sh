@@ -73,9 +73,10 @@ kubelet_runs() { is_active "$1" kubelet && [ -e "$SANDBOX/$1/var/lib/kubelet/con
 
 # A member ends if it is removed, or if its data is not that of its membership. Sets `standing`.
 member_runs() {
-  local token own
+  local token own folder=$SANDBOX/$1/var/lib/etcd
+  if [ -s "$cluster/containers/$1.kubeadm-ha-lone-etcd" ]; then folder+=/.rebuilt; fi
   [[ -e $cluster/pods/$1.etcd || -e $cluster/containers/$1.kubeadm-ha-lone-etcd ]] \
-    && { read -r standing token <"$cluster/members/$1" && read -r own <"$SANDBOX/$1/var/lib/etcd/member/token"; } 2>/dev/null \
+    && { read -r standing token <"$cluster/members/$1" && read -r own <"$folder/member/token"; } 2>/dev/null \
     && [ "$own" = "$token" ]
 }
 

@@ -8,6 +8,14 @@ run_container() {
       become_only_member
       : >"$cluster/containers/$HOST.$2"
       ;;
+    'etcd '*/.rebuilt\ --initial-cluster-state=existing*)
+      read -r standing token <"$cluster/members/$HOST"
+      [ "$standing" = unstarted ] || fail_test "starts a new member that etcd does not expect"
+      mkdir -p "$data/.rebuilt/member/snap"
+      : >"$data/.rebuilt/member/snap/db"
+      echo "$token" | tee "$data/.rebuilt/member/token" >"$cluster/containers/$HOST.$2"
+      echo "learner $token" >"$cluster/members/$HOST"
+      ;;
     'etcd --data-dir '*) echo "$5" >"$cluster/containers/$HOST.$2" ;;
     *) . "$SANDBOX/standIns/etcd.sh" "${@:3}" ;;
   esac

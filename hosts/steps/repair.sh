@@ -1,0 +1,105 @@
+# repair: undoes changes by hand on a node or a host of external etcd, for the command of that name. It repairs one master at a
+# time. repair.conf says what the user has agreed to:
+#   SETTINGS       those to restore (lib/core/recorded-settings.sh)
+#   POD_NETWORK    yes: start the pod network again
+#   ETCD_SOURCES   the client URLs of the other members, if this host's may be rebuilt
+#   ETCD_DAMAGED   the names of all members that may be rebuilt
+#   HAS_QUORUM     no: etcd has none, so this host alone may not get well
+# Stopped services are always started, and a missing Node is created.
+set -euo pipefail
+. /etc/kubeadm-ha/host.conf
+. "$STEP_LIB/control-plane/registration.sh"
+. "$STEP_LIB/control-plane/restart.sh"
+. "$STEP_LIB/control-plane/traffic.sh"
+. "$STEP_LIB/core/receive.sh"
+. "$STEP_LIB/core/recorded-settings.sh"
+. "$STEP_LIB/core/rollback.sh"
+. "$STEP_LIB/core/say.sh"
+. "$STEP_LIB/core/wait.sh"
+. "$STEP_LIB/etcd/rebuild.sh"
+. "$STEP_LIB/node/containerd.sh"
+. "$STEP_LIB/node/kubelet.sh"
+. "$STEP_LIB/node/node.sh"
+
+# What has to restart for a setting. The kernel's and the certificates of registries need nothing.
+readonly of_containerd='/containerd/[a-z-]+\.toml$' of_kubelet='/kubelet[./]'
+readonly of_static_pods='/kubernetes/(manifests/|files/|pki/|controller-manager\.conf|scheduler\.conf)'
+
+finish() {
+  end_guard
+  if [ -n "$ETCD_SOURCES" ]; then end_lone_etcd; fi
+  start_stopped_kubelet
+  remove_identity
+}
+
+# restore_service NAME SETTINGS
+restore_service() {
+  restore_settings "$2"
+  run systemctl daemon-reload
+  run systemctl enable "$1" || die "$1 cannot be enabled" "if it is masked, run 'systemctl unmask $1' on this host; then run the same command again"
+  [ -n "$2" ] || ! systemctl --quiet is-active "$1" || return 0
+  say "starts $1"
+  restart_failed_service "$1"
+}
+
+refuse_failed_service() {
+  run journalctl --unit "$1" --lines 4 --output cat || true
+  die "$1 does not run with the settings of the last run" "$again"
+}
+
+# A control plane that serves restarts only if the others can do its work. Otherwise, only a working etcd member needs them.
+restore_static_pods() {
+  if [ "$ROLE" = master ] && api_server_ready; then
+    restart_control_plane restore_settings "$1"
+    return
+  fi
+  if [[ $1 == */etcd* ]] && has_leader; then
+    refuse_unsafe_restart "$NODE_NAME"
+    move_leadership_away || die "etcd's leadership could not be handed over"
+  fi
+  restore_settings "$1"
+  run systemctl restart kubelet # otherwise it waits longer and longer before it restarts failed containers
+}
+
+restore_node() {
+  wait_for_api_server "$kubelet_kubeconfig"
+  if is_evicted; then
+    register_again
+  elif [ "$POD_NETWORK" = yes ]; then
+    restart_pod_network
+  fi
+  if [ "$ROLE" = master ]; then mark_as_master kube; fi
+  await 180 "the Node is Ready" node_ready
+}
+
+receive_files
+. /run/kubeadm-ha/repair.conf
+has_joined || die "this host has not joined the cluster" "run 'pulumi up'"
+trap finish EXIT
+if [ "$ROLE" = master ]; then start_guard; fi
+
+run modprobe --all overlay br_netfilter || true
+restore_settings "$(chosen_settings . | grep -vE "$of_containerd|$of_kubelet|$of_static_pods" || true)"
+restore_service containerd "$(chosen_settings "$of_containerd")"
+verify_containerd || refuse_failed_service containerd
+if [ "$ROLE" = worker ]; then
+  restore_service kubelet "$(chosen_settings "$of_kubelet|$of_static_pods")"
+else
+  restore_service kubelet "$(chosen_settings "$of_kubelet")"
+fi
+if [ "${SNAPSHOTS_KEPT:-0}" != 0 ]; then restore_service kubeadm-ha-snapshot.timer ''; fi
+if [ "$ROLE" != etcd ]; then replace_old_identity; fi
+pod_files=$(chosen_settings "$of_static_pods")
+if [ "$ROLE" != worker ] && [ -n "$pod_files" ]; then restore_static_pods "$pod_files"; fi
+verify_kubelet || refuse_failed_service kubelet
+
+if [ -n "$ETCD_SOURCES" ] && ! within 45 has_leader; then rebuild_member "$ETCD_SOURCES" "$ETCD_DAMAGED"; fi
+# Members that were all down have no quorum until more of them are repaired.
+if [ "$HAS_QUORUM" = yes ] || { [ "$ROLE" != worker ] && within 45 has_leader; }; then
+  case $ROLE in
+    etcd) await 120 "this host's etcd member answers for 10 s" steady 10 own_member_serves ;;
+    master) await 240 "the control plane of this host is healthy for 10 s" steady 10 control_plane_healthy ;;
+  esac
+  if [ "$ROLE" != etcd ]; then restore_node; fi
+fi
+say "is repaired"
