@@ -36,3 +36,8 @@ export function complete(outcomes: Map<string, Outcome>): void {
         }
     }
 }
+
+/** The steps share their checks, and so their advice, with those of `pulumi up`. */
+export function forThisCommand(words: string): string {
+    return words.replaceAll(/run 'pulumi up' again(; it continues from here)?/g, "run the same command again");
+}

@@ -189,6 +189,17 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
         });
 
     onCluster(
+        "repair",
+        "Undoes changes by hand, starts stopped services, and restores Nodes and etcd members",
+        "Shows what it would do, and asks. Uses the settings of the last 'pulumi up' (docs/operations/status.md). Exit status: that of status afterwards; 2 if it cannot begin.",
+        2,
+        () => require("./repair/main"),
+    )
+        .argument("[hosts...]", "default: all. An etcd member is rebuilt only if its host is named")
+        .addOption(new Option("--dry-run", "only shows what it would do").conflicts("yes"))
+        .option("-y, --yes", "does not ask for confirmation");
+
+    onCluster(
         "snapshot",
         "Takes a snapshot of etcd on the host of each member, and lists all snapshots",
         "See docs/operations/snapshots.md.",

@@ -1,7 +1,7 @@
 import { shellSettings } from "../../components/hostFiles/hostSettings";
 import { lastLine } from "../../components/ssh/lastLine";
 import { commandLine } from "../../config/commandLine";
-import type { Outcome, StepRun } from "../hostSteps";
+import { forThisCommand, type Outcome, type StepRun } from "../hostSteps";
 import type { ClusterInState, HostInState } from "../stack/clusterInState";
 
 export interface DefragmentOptions {
@@ -102,9 +102,4 @@ function memberOf(host: HostInState, line: string): Member {
     const { size, quota, free, leader, full } = Object.fromEntries(line.split(" ").map((pair) => pair.split("=")));
     const numbers = { size: Number(size), quota: Number(quota), free: Number(free) };
     return { host, ...numbers, leads: leader === "yes", isFull: full === "yes" };
-}
-
-/** The steps share their checks, and so their advice, with those of `pulumi up`. */
-function forThisCommand(words: string): string {
-    return words.replaceAll(/run 'pulumi up' again(; it continues from here)?/g, "run the same command again");
 }

@@ -48,9 +48,17 @@ export interface ClusterInState {
     hostKeys?: MachineRecord["hostKeys"];
     /** The records that have those keys, by the name of the host. */
     machines?: Record<string, MachineRecord | undefined>;
+    /** The patches that give the Nodes their labels, by the name of the node. */
+    labels?: Record<string, LabelPatch>;
     adopted?: true;
     /** Set if etcd does not run on the masters, also if the user has set it up. */
     hasExternalEtcd?: true;
+}
+
+/** What the Kubernetes provider has applied, and under which name. */
+export interface LabelPatch {
+    fieldManager: string;
+    metadata: object;
 }
 
 /** A host with two roles is in the list twice. */
@@ -107,7 +115,9 @@ export function clustersInState(exported: string): ClusterInState[] {
             const key = parts.find(({ urn }) => nameInUrn(urn) === snapshotKeyName(cluster))?.outputs?.base64;
             const machines = machinesOf(cluster, [...parts, ...(members ?? [])], resources);
             const hostKeys = machines.flatMap(([, record]) => Object.entries(record?.hostKeys ?? {}));
+            const labels = labelsOf(parts.flatMap((part) => childrenOf(part.urn)));
             return {
+                ...(labels.length > 0 && { labels: Object.fromEntries(labels) }),
                 ...(hostKeys.length > 0 && {
                     hostKeys: Object.fromEntries(hostKeys),
                     machines: Object.fromEntries(machines),
@@ -167,6 +177,16 @@ function machinesOf(
             nameInUrn(parent).slice(cluster.length + 1),
             revealed(outputs?.input) as MachineRecord | undefined,
         ]);
+}
+
+/** Source of the output: pulumi-kubernetes, provider/pkg/provider/provider.go, checkpointObject */
+function labelsOf(resources: Resource[]): [node: string, patch: LabelPatch][] {
+    return resources
+        .filter(({ type }) => type === "kubernetes:core/v1:NodePatch")
+        .map(({ inputs, outputs }) => {
+            const metadata = revealed(inputs?.metadata) as { name: string };
+            return [metadata.name, { fieldManager: String(revealed(outputs?.__fieldManager)), metadata }];
+        });
 }
 
 /** In a state before version 0.3.0, a worker can lack its component. */

@@ -118,6 +118,21 @@ export class Stack {
         clearInterruptedRun(["up", ...this.flags], process.env, process.cwd(), say);
     }
 
+    /**
+     * No backend tells whether a stack is locked, except to an operation. This one refreshes no resource.
+     * @throws Error if another operation has the lock
+     */
+    requireNoOtherRun(): void {
+        const nothing = ["--target", "**::kubeadm-ha-refreshes-nothing", "--skip-pending-creates"];
+        const args = ["refresh", "--yes", "--skip-preview", "--non-interactive", "--message", "kubeadm-ha repair"];
+        const { status, stderr } = pulumiSync([...args, ...nothing, ...this.flags], process.env);
+        if (status !== 0) {
+            throw new Error(
+                `The stack ${this.name} seems to be in use, so nothing was changed:\n${stderr.trim()}\nWait until that run has ended. If it was killed, run 'pulumi cancel'. Then run the same command again.`,
+            );
+        }
+    }
+
     /** The JSON of `pulumi stack export`. Its secrets are encrypted. */
     state(): string {
         return this.pulumi(["stack", "export"]);

@@ -52,7 +52,7 @@ function ofUntested({ name, untested }: NodeResult, network?: PodNetwork): Blame
                     {
                         level: "yellow",
                         words: "was not tested: the cluster has no Node of its name",
-                        advice: "run 'pulumi up'",
+                        advice: `if it is new, run 'pulumi up'; if its Node was deleted, run '${commandLine("repair", name)}'`,
                     },
                 ],
             ];
@@ -63,7 +63,7 @@ function ofUntested({ name, untested }: NodeResult, network?: PodNetwork): Blame
                     {
                         level: "yellow",
                         words: "was not tested: it is not in the configuration",
-                        advice: "add it, or remove it with kubectl",
+                        advice: `add its entry, or run 'kubectl delete node ${name}'`,
                     },
                 ],
             ];
@@ -93,12 +93,20 @@ function lostPackets(nodes: NodeResult[], network?: PodNetwork): Blame[] {
         words: `a firewall drops ${port}, or forwarded packets`,
         advice: "allow both between all nodes, on the hosts and in the network: docs/hosts.md, What pods need",
     };
-    const hasProblem = (name: string): boolean => network?.addon.problems.some(({ node }) => node === name) ?? false;
+    const formerNode = (name: string): Cause | undefined =>
+        network?.unknownToFlannel?.includes(name)
+            ? { words: "its Node was deleted and created again", advice: `run '${commandLine("repair", name)}'` }
+            : undefined;
+    const hasProblem = (name: string): boolean =>
+        Boolean(formerNode(name) ?? network?.addon.problems.some(({ node }) => node === name));
     return faultyNodes(nodes, "failed", hasProblem).map(([name, paths]) => {
         const what = name
             ? `its pod exchanges no packets with the pods on ${othersOf(name, paths)}`
             : "pods on different nodes exchange no packets";
-        return [name, red(`${what} (${paths[0].reason})`, problemOf(network?.addon, name) ?? firewall)];
+        return [
+            name,
+            red(`${what} (${paths[0].reason})`, problemOf(network?.addon, name) ?? formerNode(name) ?? firewall),
+        ];
     });
 }
 

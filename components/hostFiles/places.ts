@@ -22,6 +22,8 @@ export interface WantedNode {
     /** "KEY=VALUE:EFFECT", "KEY:EFFECT". Undefined if they are not known: adopted nodes have joined without this program. */
     taints?: string[];
     drained: boolean;
+    /** Set if kubeadm has given it the label of a master. */
+    isMaster?: true;
 }
 
 /** All hosts of a cluster. */
@@ -56,12 +58,18 @@ export function placesOf(plan: ClusterPlan): Place[] {
     ];
 }
 
-function wantedNode({ labels, taints, drained }: NodeConfig, role: Role, { adopted }: ClusterPlan): WantedNode {
+function wantedNode(
+    { labels, taints, drained }: NodeConfig,
+    role: Role,
+    { adopted, kubeadm }: ClusterPlan,
+): WantedNode {
+    const skipped = [kubeadm.initConfiguration, kubeadm.joinConfiguration].flatMap(({ skipPhases = [] }) => skipPhases);
     const all = adopted && !taints ? undefined : taintsOf({}, { taints }, role);
     return {
         labels: Object.entries(labels).map(([key, value]) => `${key}=${value}`),
         ...(all && { taints: all.map(({ key, value, effect }) => `${key}${value ? `=${value}` : ""}:${effect}`) }),
         drained,
+        ...(role === "master" && !skipped.some((phase) => phase.endsWith("mark-control-plane")) && { isMaster: true }),
     };
 }
 

@@ -1,10 +1,10 @@
 import type { ClusterPlan } from "../../config/clusterPlan";
 import type { Role } from "../hostFiles/hostSettings";
-import type { WantedNode } from "../hostFiles/places";
+import type { Place, WantedNode } from "../hostFiles/places";
 import type { FailedAt } from "../ssh/failure";
 import type { AskedHost } from "./askHosts";
 import { type Difference, type HostAnswer, type NodeAnswer, parseAnswer, wordsOf } from "./hostAnswer";
-import { nodeDifferences } from "./nodeDifferences";
+import { isKnownToFlannel, type NodeDifference, nodeDifferences } from "./nodeDifferences";
 import { type NetworkPart, type PodNetwork, podNetworkOf } from "./podNetwork";
 
 /** The state of a cluster and its hosts. `npm run status -- --json` prints it. */
@@ -24,6 +24,8 @@ export interface ClusterStatus {
     /** Undefined if no API server answers. "unread": one lists the Nodes, but not the workloads. */
     podNetwork?: PodNetwork | "unread";
     hosts: HostStatus[];
+    /** Whether a master has listed the Nodes. */
+    listsNodes: boolean;
     /** Nodes of the cluster that the configuration does not have. */
     unknownNodes: string[];
     /** etcd members that the configuration does not have. */
@@ -52,6 +54,8 @@ export interface HostStatus {
     loadBalancer?: LoadBalancerStatus;
     /** The earliest expiry of a certificate of the control plane: RFC 3339. */
     certificatesEnd?: string;
+    /** Set if its pods have no network, because its Node was created again. */
+    hasFormerPodNetwork?: true;
     /** systemd units that should run, and those that would not start at the next boot. */
     stoppedUnits: string[];
     disabledUnits: string[];
@@ -65,9 +69,11 @@ export interface HostStatus {
     reboot?: string[];
 }
 
-export interface NodeStatus extends Pick<NodeAnswer, "version" | "cordoned" | "conditions"> {
+export interface NodeStatus extends Pick<NodeAnswer, "version" | "cordoned" | "conditions" | "reason"> {
     /** What differs from the configuration: "lacks the label example.com/disk=ssd" */
     differences: string[];
+    /** The same, for programs. */
+    details: NodeDifference[];
 }
 
 export interface EtcdStatus {
@@ -80,6 +86,8 @@ export interface EtcdStatus {
     /** Size of the database in bytes, and its limit. */
     size: number;
     quota: number;
+    /** Where the other hosts reach it. */
+    clientUrl?: string;
     /** Why etcd says it is unhealthy, for example "ALARM NOSPACE". */
     alarm?: string;
     /** Whether the last regular snapshot has failed. */
@@ -96,8 +104,11 @@ export interface LoadBalancerStatus {
     hasVirtualIp: boolean;
 }
 
-/** Combines the answers of all hosts. */
-export function statusOf(stack: string, plan: ClusterPlan, asked: AskedHost[], now = Date.now()): ClusterStatus {
+/** Of a host that was not asked, the status has only its Node. */
+export type KnownHost = AskedHost | Omit<Place, "settings">;
+
+/** Combines the answers of the hosts. */
+export function statusOf(stack: string, plan: ClusterPlan, asked: KnownHost[], now = Date.now()): ClusterStatus {
     const answers = asked.flatMap((host) => answerOf(host) ?? []);
     const nodes = answers.find((answer) => answer.nodes.length > 0)?.nodes ?? [];
     const throughEndpoint = answers.flatMap(({ facts }) => facts.endpoint ?? []);
@@ -109,6 +120,9 @@ export function statusOf(stack: string, plan: ClusterPlan, asked: AskedHost[], n
     const withNetwork = answers.find(({ facts }) => facts["pod-network"] === "read");
     const isUnread = answers.some(({ facts }) => facts["pod-network"] === "unread");
     const podNetwork = withNetwork ? podNetworkOf(plan, withNetwork, now) : isUnread && "unread";
+    const members = membersOf(answers);
+    const usesFlannel = typeof podNetwork === "object" && podNetwork.addon.name === "flannel";
+    const byName = new Map(nodes.map((node) => [node.name, node]));
     return {
         stack,
         kubernetesVersion: plan.kubernetesVersion,
@@ -118,8 +132,11 @@ export function statusOf(stack: string, plan: ClusterPlan, asked: AskedHost[], n
         ...(casEnd && { casEnd: dateOf(casEnd) }),
         ...(lastSnapshot && { lastSnapshot }),
         ...(podNetwork && { podNetwork }),
-        hosts: asked.map((host) => hostStatusOf(host, nodes)),
-        unknownMembers: membersOf(answers).filter((name) => !asked.some((host) => host.name === name)),
+        hosts: asked.map((host) => hostStatusOf(host, byName.get(host.name), members, usesFlannel)),
+        listsNodes: nodes.length > 0 || answers.some(({ facts }) => facts.nodes === "listed"),
+        unknownMembers: members
+            .map(({ name }) => name || "(without a name)")
+            .filter((name) => !asked.some((host) => host.name === name)),
         unknownNodes: nodes.map(({ name }) => name).filter((name) => !asked.some((host) => host.name === name)),
     };
 }
@@ -129,22 +146,37 @@ export function networkParts({ podNetwork }: ClusterStatus): NetworkPart[] {
     return typeof podNetwork === "object" ? [podNetwork.addon, podNetwork.kubeProxy, podNetwork.dns] : [];
 }
 
-/** Names of all etcd members. One that has never started has no name. */
-function membersOf(answers: HostAnswer[]): string[] {
+export function isReady(node: NodeStatus | undefined): boolean {
+    return node?.conditions.includes("Ready") ?? false;
+}
+
+/** One that has never started has neither. */
+interface Member {
+    name?: string;
+    clientURLs?: string[];
+}
+
+function membersOf(answers: HostAnswer[]): Member[] {
     const [listed] = answers.flatMap(({ facts }) => facts["etcd-members"] || []);
-    const { members = [] } = objectIn<{ members: { name?: string }[] }>(listed);
-    return members.map(({ name }) => name || "(without a name)");
+    return objectIn<{ members: Member[] }>(listed).members ?? [];
 }
 
-function answerOf(host: AskedHost): HostAnswer | undefined {
-    return "answer" in host ? host.answer : host.partial;
+function answerOf(host: KnownHost): HostAnswer | undefined {
+    return "answer" in host ? host.answer : "silent" in host ? host.partial : undefined;
 }
 
-function hostStatusOf(host: AskedHost, nodes: NodeAnswer[]): HostStatus {
+function hostStatusOf(
+    host: KnownHost,
+    node: NodeAnswer | undefined,
+    members: Member[],
+    usesFlannel: boolean,
+): HostStatus {
     const { name, role, address } = host;
-    const node = nodes.find((one) => one.name === name);
     const answer = answerOf(host) ?? parseAnswer("");
     const { facts, troubles, nextBoot, faults, differences } = answer;
+    const { "flannel-range": range, "bridge-range": bridge } = facts;
+    const hasFormerPodNetwork =
+        usesFlannel && node && range && (!isKnownToFlannel(node) || (bridge || range) !== range);
     return {
         name,
         role,
@@ -155,7 +187,12 @@ function hostStatusOf(host: AskedHost, nodes: NodeAnswer[]): HostStatus {
         ...(facts.membership && { membership: facts.membership as HostStatus["membership"] }),
         ...(facts["api-server"] && { apiServerReady: facts["api-server"] === "200" }),
         ...(facts.endpoint && { endpointReady: facts.endpoint === "200" }),
-        ...(facts["etcd-health"] !== undefined && { etcd: etcdOf(answer) }),
+        ...(facts["etcd-health"] !== undefined && {
+            etcd: etcdOf(
+                answer,
+                members.find((member) => member.name === name),
+            ),
+        }),
         ...(facts.backends !== undefined && {
             loadBalancer: {
                 backends: wordsOf(facts.backends),
@@ -165,6 +202,7 @@ function hostStatusOf(host: AskedHost, nodes: NodeAnswer[]): HostStatus {
             },
         }),
         ...(facts["certificates-end"] && { certificatesEnd: dateOf(facts["certificates-end"]) }),
+        ...(hasFormerPodNetwork && { hasFormerPodNetwork: true }),
         stoppedUnits: wordsOf(facts.stopped),
         disabledUnits: wordsOf(facts.disabled),
         ...(nextBoot && { nextBoot }),
@@ -175,12 +213,20 @@ function hostStatusOf(host: AskedHost, nodes: NodeAnswer[]): HostStatus {
 }
 
 function nodeStatusOf(node: NodeAnswer, wanted: WantedNode): NodeStatus {
-    const { version, cordoned, conditions } = node;
-    return { version, cordoned, conditions, differences: nodeDifferences(node, wanted) };
+    const { version, cordoned, conditions, reason } = node;
+    const details = nodeDifferences(node, wanted);
+    return {
+        version,
+        cordoned,
+        conditions,
+        ...(reason && { reason }),
+        differences: details.map(({ words }) => words),
+        details,
+    };
 }
 
 /** Source: https://etcd.io/docs/v3.6/metrics/; etcd's /health, `reason` */
-function etcdOf({ facts }: HostAnswer): EtcdStatus {
+function etcdOf({ facts }: HostAnswer, member?: Member): EtcdStatus {
     const { health, reason } = objectIn<{ health: string; reason: string }>(facts["etcd-health"]);
     const slow = health === undefined && facts.etcd_server_has_leader !== undefined;
     return {
@@ -190,6 +236,7 @@ function etcdOf({ facts }: HostAnswer): EtcdStatus {
         isLeader: facts.etcd_server_is_leader === "1",
         size: Number(facts.etcd_mvcc_db_total_size_in_bytes ?? 0),
         quota: Number(facts.etcd_server_quota_backend_bytes ?? 0),
+        ...(member?.clientURLs && { clientUrl: member.clientURLs[0] }),
         ...(health !== "true" && reason && { alarm: reason }),
         snapshotFailed: (facts["snapshot-result"] ?? "success") !== "success",
     };

@@ -1,6 +1,6 @@
 import type { HostStateInputs } from "../nodes/hostStates";
 import { type Difference, differenceInWords, type HostAnswer, wordsOf } from "./hostAnswer";
-import { labelDifferences, schedulingDifferences } from "./nodeDifferences";
+import { nodeDifferences } from "./nodeDifferences";
 
 /** Changes by hand on a host, in words. */
 export interface Drift {
@@ -30,6 +30,7 @@ export function driftOf(
         (restored.test(setting) || (host.role === "master" && restoredOnMasters.test(setting))) &&
         !(kind === "missing" && setting.startsWith("/etc/kubernetes/") && needed.test(setting)) &&
         !host.settings.includes("ADOPTED='yes'"); // the steps leave most settings of adopted nodes as they are
+    const ofNode = own && host.node ? nodeDifferences(own, host.node) : [];
     return {
         undone: [
             ...faults.map(({ words }) => words),
@@ -39,10 +40,10 @@ export function driftOf(
         ],
         left: [
             ...troubles.filter(({ level }) => level === "red").map(({ words }) => words),
-            ...(own && host.node ? labelDifferences(own, host.node) : []),
+            ...ofNode.filter(({ kind }) => kind === "label").map(({ words }) => words),
             ...[
                 ...differences.filter((one) => !isUndone(one)).map(differenceInWords),
-                ...(own && host.node ? schedulingDifferences(own, host.node) : []),
+                ...ofNode.filter(({ kind }) => kind !== "label").map(({ words }) => words),
             ].map((words) => `${words} (pulumi up does not undo this)`),
         ],
     };

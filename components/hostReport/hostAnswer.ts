@@ -51,6 +51,8 @@ export interface Difference {
     kind: "changed" | "missing" | "new";
     /** Path: "/etc/kubernetes/manifests/etcd.yaml", "/proc/sys/net/ipv4/ip_forward". */
     setting: string;
+    /** Set if the host knows the former value, so that `repair` can restore it. */
+    restorable?: true;
 }
 
 export interface NodeAnswer {
@@ -64,6 +66,10 @@ export interface NodeAnswer {
     taints: string[];
     /** Conditions that are true: "Ready", "DiskPressure" … */
     conditions: string[];
+    /** Their keys. */
+    annotations?: string[];
+    /** Why it is not Ready. */
+    reason?: string;
 }
 
 export function parseAnswer(stdout: string): HostAnswer {
@@ -91,6 +97,12 @@ export function parseAnswer(stdout: string): HostAnswer {
                 taints: wordsOf(taints),
                 conditions,
             });
+        } else if (kind === "node-detail" && answer.nodes.at(-1)?.name === name) {
+            const reason = rest[0]?.slice(1, -1);
+            Object.assign(answer.nodes.at(-1) as NodeAnswer, {
+                annotations: wordsOf(value),
+                ...(reason && { reason }),
+            });
         } else if (kind === "workload") {
             const [namespace, own, desired, ready] = rest;
             const part = name as WorkloadAnswer["part"];
@@ -117,7 +129,7 @@ export function parseAnswer(stdout: string): HostAnswer {
         } else if (kind === "sandbox") {
             answer.sandboxes = [...(answer.sandboxes ?? []), { name, node: value, created: rest[0], message: rest[1] }];
         } else if (kind === "changed" || kind === "missing" || kind === "new") {
-            answer.differences.push({ kind, setting: name });
+            answer.differences.push({ kind, setting: name, ...(value === "restorable" && { restorable: true }) });
         }
     }
     return answer;

@@ -1,4 +1,5 @@
 import type { ClusterPlan } from "../../config/clusterPlan";
+import { commandLine } from "../../config/commandLine";
 import {
     addonOfAgent,
     type NetworkAddonName,
@@ -6,14 +7,17 @@ import {
     networkAddonNames,
     networkAddons,
 } from "../../config/networkAddons";
-import type { Finding, Level } from "./finding";
+import { type Finding, inAMinute, type Level, red, yellow } from "./finding";
 import type { HostAnswer, NodeAnswer, PodAnswer, WorkloadAnswer } from "./hostAnswer";
+import { isKnownToFlannel } from "./nodeDifferences";
 
 /** The workloads that pods need to reach each other, Services and names. */
 export interface PodNetwork {
     addon: NetworkPart;
     kubeProxy: NetworkPart;
     dns: NetworkPart;
+    /** The Nodes that flannel has not seen since they were created. That is no problem while it starts. */
+    unknownToFlannel?: string[];
 }
 
 export interface NetworkPart {
@@ -43,7 +47,9 @@ export function podNetworkOf(plan: ClusterPlan, answer: HostAnswer, now: number)
         ...part,
         problems: [...part.problems, ...refusedPods(kind, answer), ...more],
     });
+    const unknownToFlannel = answer.nodes.filter((node) => known === "flannel" && !isKnownToFlannel(node));
     return {
+        ...(unknownToFlannel.length > 0 && { unknownToFlannel: unknownToFlannel.map(({ name }) => name) }),
         addon: withCauses(addonOf(known, answer, now), "addon", podsWithoutNetwork(answer, now)),
         kubeProxy: withCauses(kubeProxyOf(plan, known, answer, now), "proxy"),
         dns: withCauses(dnsOf(plan, answer, now), "dns"),
@@ -72,7 +78,10 @@ function podsWithoutNetwork({ sandboxes = [] }: HostAnswer, now: number): Networ
         node,
         level: now - Date.parse(created) < startTime ? "yellow" : "red",
         words: `its pod ${name} cannot get a network: ${message}`,
-        advice: "look at /etc/cni/net.d on this host, and at the log of its network agent",
+        // Source: containernetworking/plugins, bridge.go (ensureAddr)
+        advice: message.includes("already has an IP address different from")
+            ? `run '${commandLine("repair", node)}'`
+            : "move files of other network add-ons out of /etc/cni/net.d on this host, or repair the pod of its add-on there",
     }));
 }
 
@@ -218,7 +227,7 @@ function noPod(name: string, workload: WorkloadAnswer, { taints }: NodeAnswer): 
 function noReadyPod(name: string, workload: WorkloadAnswer, pods: PodAnswer[], now: number): Finding {
     const reasons = [...new Set(pods.map((pod) => (pod.node ? pod.reason : "not scheduled")))].filter(Boolean);
     return pods.length > 0 && pods.every((pod) => levelOf(pod, now) === "yellow")
-        ? yellow(`${name} is starting`, "run this again in a minute")
+        ? yellow(`${name} is starting`, inAMinute)
         : red(`${name} has no ready pod${reasons.length > 0 ? `: ${reasons.join(", ")}` : ""}`, describe(workload));
 }
 
@@ -227,10 +236,7 @@ function podProblem(name: string, pod: PodAnswer, now: number): NetworkProblem {
     const finding =
         levelOf(pod, now) === "red"
             ? red(`its pod of ${name} is not ready${pod.reason && `: ${pod.reason}`}`, advice)
-            : yellow(
-                  `its pod of ${name} is ${pod.state === "ending" ? "ending" : "starting"}`,
-                  "run this again in a minute",
-              );
+            : yellow(`its pod of ${name} is ${pod.state === "ending" ? "ending" : "starting"}`, inAMinute);
     return { node: pod.node, ...finding };
 }
 
@@ -271,6 +277,3 @@ function describe({ kind, namespace, name }: WorkloadAnswer): string {
 function reinstall(phase: string): string {
     return `run 'kubeadm init phase addon ${phase} --config /etc/kubeadm-ha/kubeadm.yaml' on a master`;
 }
-
-const red = (words: string, advice: string): Finding => ({ level: "red", words, advice });
-const yellow = (words: string, advice: string): Finding => ({ level: "yellow", words, advice });

@@ -1,15 +1,18 @@
 import { commandLine } from "../../config/commandLine";
 import { fullEtcd } from "../hostFiles/etcdQuota";
 import { failedAtInWords } from "../ssh/failure";
+import { adviceForSilentHost, adviceOn, lacksQuorum, logOf, repairCommand } from "./advice";
 import {
     type ClusterStatus,
     type EtcdStatus,
     type HostStatus,
+    isReady,
     type LoadBalancerStatus,
     networkParts,
 } from "./clusterStatus";
-import type { Finding } from "./finding";
+import { type Finding, red, yellow } from "./finding";
 import { differenceInWords } from "./hostAnswer";
+import { healthyMembers, lacksNode, repairOf } from "./repairs";
 
 /** Days before the expiry of a certificate. Pulumi renews the masters' certificates earlier, if `pulumi up` runs. */
 const notice = { certificates: 30, cas: 180 };
@@ -20,6 +23,22 @@ const day = 86_400_000;
 export function problemsOf(status: ClusterStatus, now = Date.now()): Map<string, Finding[]> {
     const ofHosts = status.hosts.map((host): [string, Finding[]] => [host.name, hostProblems(host, status, now)]);
     return new Map([["", clusterProblems(status, now)], ...ofHosts]);
+}
+
+/** Those of a host's problems that keep it from doing its work. A run fails for them, if it has changed the host. */
+export function serviceProblems(host: HostStatus, status: ClusterStatus): Finding[] {
+    const { role, etcd, loadBalancer } = host;
+    const ofMembership = membershipProblems(host);
+    return ofMembership.length > 0
+        ? ofMembership
+        : [
+              ...stoppedUnits(host, status),
+              ...nodeProblems(host, status),
+              ...apiServerProblems(host, status),
+              // The API server of a master is ready only with its member.
+              ...(etcd && role === "etcd" ? memberProblems(host, etcd, status) : []),
+              ...(loadBalancer ? forwardingProblems(host, loadBalancer, status) : []),
+          ];
 }
 
 function clusterProblems(status: ClusterStatus, now: number): Finding[] {
@@ -33,7 +52,9 @@ function clusterProblems(status: ClusterStatus, now: number): Finding[] {
             ? [
                   red(
                       `${holders.length === 0 ? "no load balancer has" : `${holders.join(" and ")} have`} the virtual IP address ${virtualIp}`,
-                      "see 'journalctl -u kubeadm-ha-virtual-ip' on the load balancers",
+                      holders.length === 0
+                          ? `run '${repairCommand(status)}'; if it stays, 'journalctl -u kubeadm-ha-virtual-ip' on a load balancer says why`
+                          : "allow IP protocol 112 (VRRP) between the load balancers",
                   ),
               ]
             : []),
@@ -50,11 +71,14 @@ function clusterProblems(status: ClusterStatus, now: number): Finding[] {
         ...unknownMembers.map((name) =>
             red(
                 `the etcd member ${name} is not in the configuration`,
-                "if it is not needed, remove it: etcdctl member remove",
+                `if its host was removed by mistake, put the entry back; else add { name: ${name}, host: ADDRESS, lost: true } to its list, and run 'pulumi up'`,
             ),
         ),
         ...unknownNodes.map((name) =>
-            yellow(`node ${name} is in the cluster, but not in the configuration`, "add it, or remove it with kubectl"),
+            yellow(
+                `node ${name} is in the cluster, but not in the configuration`,
+                `add its entry, or run 'kubectl delete node ${name}'`,
+            ),
         ),
     ];
 }
@@ -63,31 +87,24 @@ function outage(status: ClusterStatus): Finding {
     return lacksQuorum(status)
         ? red(
               "etcd has no quorum, so the API does not answer",
-              "start the members that are down, and check the network between them; if they are lost, follow docs/recovery.md",
+              `switch the hosts of the other members on, and run '${repairCommand(status)}'; if they are lost, follow docs/recovery.md`,
           )
-        : red(`the endpoint ${status.endpoint} does not lead to a ready API server`, "look at the load balancer");
-}
-
-/** While the endpoint works, a member without a leader is only cut off from the others. */
-function lacksQuorum({ hosts, endpointReady }: ClusterStatus): boolean {
-    const works = endpointReady || hosts.some(({ loadBalancer }) => loadBalancer?.forwards);
-    return !works && hosts.some(({ etcd }) => etcd?.answers) && !hosts.some(({ etcd }) => etcd?.hasLeader);
+        : red(`the endpoint ${status.endpoint} does not lead to a ready API server`, adviceOn.endpoint(status));
 }
 
 function hostProblems(host: HostStatus, status: ClusterStatus, now: number): Finding[] {
     const { silent = "", failedAt, membership, troubles = [] } = host;
     return [
         ...troubles,
-        ...(failedAt ? [red(`${failedAtInWords(failedAt)}: ${silent}`, adviceFor(silent, host, status))] : []),
+        ...(failedAt ? [red(`${failedAtInWords(failedAt)}: ${silent}`, adviceForSilentHost(host, status))] : []),
         ...(failedAt && !membership ? [] : reportedProblems(host, status, now)),
     ];
 }
 
-function reportedProblems(host: HostStatus, status: ClusterStatus, now: number): Finding[] {
-    const { membership, faults, reboot, certificatesEnd, etcd, loadBalancer } = host;
+function membershipProblems({ membership, node }: HostStatus): Finding[] {
     if (membership === "none") {
         return [
-            host.node
+            node
                 ? red(
                       "has not joined, but the cluster has a Node of its name: it was reinstalled, or the Node is a different host",
                       "if it was reinstalled, set 'lost: true' on it, run 'pulumi up', remove 'lost: true', and run it again",
@@ -95,25 +112,45 @@ function reportedProblems(host: HostStatus, status: ClusterStatus, now: number):
                 : yellow("is not part of the cluster yet", "run 'pulumi up'"),
         ];
     }
-    if (membership === "interrupted") {
-        return [red("its join was interrupted", "run 'pulumi up': it continues")];
+    return membership === "interrupted" ? [red("its join was interrupted", "run 'pulumi up': it continues")] : [];
+}
+
+function reportedProblems(host: HostStatus, status: ClusterStatus, now: number): Finding[] {
+    const { name, node, faults, reboot, certificatesEnd, etcd, loadBalancer } = host;
+    const ofMembership = membershipProblems(host);
+    if (ofMembership.length > 0) {
+        return ofMembership;
     }
+    const repair = `run '${repairCommand(status, name)}'`;
     return [
         ...faults.map(({ words, advice }) => red(words, advice)),
-        ...unitProblems(host),
+        ...stoppedUnits(host, status),
+        ...host.disabledUnits.map((unit) => yellow(`${unit} does not start at the next boot`, repair)),
         ...(host.nextBoot ?? []).map(({ words, advice }) => yellow(words, advice)),
         ...nodeProblems(host, status),
-        ...(host.node ? networkProblems(status, host.name) : []),
+        ...(node?.conditions ?? [])
+            .filter((condition) => condition !== "Ready")
+            .map((condition) => red(`its Node has the condition ${condition}`, adviceOn.condition(condition, name))),
+        ...(node?.details ?? []).map((one) => yellow(one.words, adviceOn.nodeDifference(one, name, status))),
+        ...(host.hasFormerPodNetwork
+            ? [red("its pods reach no other node, because its Node was deleted and created again", repair)]
+            : []),
+        ...(node ? networkProblems(status, name) : []),
         ...apiServerProblems(host, status),
-        ...(etcd ? etcdProblems(etcd) : []),
-        ...(loadBalancer ? balancerProblems(loadBalancer, status) : []),
+        ...(host.endpointReady === false && status.endpointReady
+            ? [
+                  red(
+                      "does not reach the endpoint, but other masters do",
+                      `allow TCP from this host to ${status.endpoint} in the firewalls`,
+                  ),
+              ]
+            : []),
+        ...(etcd ? etcdProblems(host, etcd, status) : []),
+        ...(loadBalancer
+            ? [...backendProblems(loadBalancer, status), ...forwardingProblems(host, loadBalancer, status)]
+            : []),
         ...expiry("a certificate", certificatesEnd, notice.certificates, now, "run 'pulumi up'"),
-        ...host.differences.map((difference) =>
-            yellow(
-                differenceInWords(difference),
-                "undo that, or accept it: '/usr/local/lib/kubeadm-ha/step accept-changes </dev/null' on this host",
-            ),
-        ),
+        ...host.differences.map((one) => yellow(differenceInWords(one), adviceOn.changeByHand(one, name, status))),
         ...(reboot
             ? [
                   yellow(
@@ -132,74 +169,66 @@ function networkProblems(status: ClusterStatus, name: string | undefined): Findi
         .map(({ node: _, ...finding }) => finding);
 }
 
-function unitProblems({ stoppedUnits, disabledUnits }: HostStatus): Finding[] {
-    return [
-        ...stoppedUnits.map((unit) => red(`${unit} does not run`, `see 'journalctl -u ${unit}' on this host`)),
-        ...disabledUnits.map((unit) =>
-            yellow(`${unit} does not start at the next boot`, `run 'systemctl enable ${unit}'`),
-        ),
-    ];
+function stoppedUnits({ name, stoppedUnits: units }: HostStatus, status: ClusterStatus): Finding[] {
+    return units.map((unit) => red(`${unit} does not run`, `run '${repairCommand(status, name)}'`));
 }
 
-function nodeProblems({ role, node }: HostStatus, { hosts, kubernetesVersion }: ClusterStatus): Finding[] {
+function nodeProblems(host: HostStatus, status: ClusterStatus): Finding[] {
+    const { name, node, membership } = host;
+    const { kubernetesVersion } = status;
     if (!node) {
-        const isMissing = (role === "master" || role === "worker") && hosts.some((host) => host.node);
-        return isMissing
-            ? [
-                  red(
-                      "it has joined, but the cluster has no Node of its name",
-                      "run 'systemctl restart kubelet' on this host",
-                  ),
-              ]
-            : [];
+        // A host that was not asked may not have joined.
+        const words = `${membership ? "it has joined, but " : ""}the cluster has no Node of its name`;
+        return lacksNode(host, status) ? [red(words, adviceOn.missingNode(name, status))] : [];
     }
-    const { conditions, version, differences } = node;
+    const otherVersion = `runs Kubernetes ${node.version}, and the configuration has ${kubernetesVersion}`;
     return [
-        ...(conditions.includes("Ready")
-            ? []
-            : [red("its Node is not Ready", "see 'kubectl describe node' and 'journalctl -u kubelet'")]),
-        ...conditions
-            .filter((condition) => condition !== "Ready")
-            .map((condition) => red(`its Node has the condition ${condition}`, "see 'kubectl describe node'")),
-        ...(version === kubernetesVersion
+        ...(isReady(node)
             ? []
             : [
-                  yellow(
-                      `runs Kubernetes ${version}, and the configuration has ${kubernetesVersion}`,
-                      "run 'pulumi up'",
+                  red(
+                      `its Node is not Ready${node.reason ? `: ${node.reason}` : ""}`,
+                      adviceOn.unreadyNode(host, status),
                   ),
               ]),
-        ...differences.map((words) => yellow(words, "change the Node or the configuration")),
+        ...(node.version === kubernetesVersion ? [] : [yellow(otherVersion, "run 'pulumi up'")]),
     ];
 }
 
-function apiServerProblems(host: HostStatus, { endpointReady }: ClusterStatus): Finding[] {
-    return [
-        ...(host.apiServerReady === false
-            ? [red("its API server is not ready", "see 'crictl ps -a' on this host")]
-            : []),
-        ...(host.endpointReady === false && endpointReady
-            ? [red("does not reach the endpoint, but other masters do", "look at the network and its firewalls")]
-            : []),
-    ];
+function apiServerProblems(host: HostStatus, status: ClusterStatus): Finding[] {
+    return host.apiServerReady === false ? [red("its API server is not ready", adviceOn.apiServer(host, status))] : [];
 }
 
-function etcdProblems({ answers, slow, hasLeader, alarm, size, quota, snapshotFailed }: EtcdStatus): Finding[] {
+function memberProblems(host: HostStatus, { answers, hasLeader }: EtcdStatus, status: ClusterStatus): Finding[] {
     if (!answers) {
-        return [red("its etcd member does not answer", "see 'crictl ps -a' on this host")];
+        return [red("its etcd member does not answer", adviceOn.silentMember(host, status))];
     }
-    if (!hasLeader) {
-        return [
-            red("its etcd member has no leader", "start the other members; if they are lost, see docs/recovery.md"),
-        ];
+    const advice =
+        healthyMembers(status).length > 0
+            ? "allow TCP to port 2380 between this host and the other members"
+            : "start the other members; if they are lost, see docs/recovery.md";
+    return hasLeader ? [] : [red("its etcd member has no leader", advice)];
+}
+
+function etcdProblems(host: HostStatus, etcd: EtcdStatus, status: ClusterStatus): Finding[] {
+    const { slow, alarm, size, quota, snapshotFailed } = etcd;
+    const ofMember = memberProblems(host, etcd, status);
+    if (ofMember.length > 0) {
+        return ofMember;
     }
     const share = size / quota;
+    const takeSnapshot = `run '${commandLine("snapshot", `--stack ${status.stack}`)}', which takes one or says why it cannot`;
     return [
-        ...(slow ? [red("its etcd member runs, but is slow", "look at this host's load, disk and network")] : []),
-        ...(alarm ? [alarmProblem(alarm)] : []),
-        ...(snapshotFailed
-            ? [yellow("its last snapshot of etcd has failed", "see 'journalctl -u kubeadm-ha-snapshot' on this host")]
+        ...(slow
+            ? [
+                  red(
+                      "its etcd member runs, but is slow",
+                      `take load off this host's disk and processor; ${logOf("etcd")}`,
+                  ),
+              ]
             : []),
+        ...(alarm ? [alarmProblem(alarm)] : []),
+        ...(snapshotFailed ? [yellow("its last snapshot of etcd has failed", takeSnapshot)] : []),
         ...(share >= fullEtcd
             ? [yellow(`its etcd database uses ${Math.round(share * 100)} % of its limit`, makeRoom)]
             : []),
@@ -212,59 +241,38 @@ function alarmProblem(alarm: string): Finding {
               "its etcd member runs, but has the alarm NOSPACE: the database has reached its quota, so it accepts no writes",
               makeRoom,
           )
-        : red(`its etcd member is unhealthy: ${alarm}`, "see its log: crictl logs");
+        : red(
+              `its etcd member is unhealthy: ${alarm}`,
+              `${logOf("etcd")}; for CORRUPT, follow https://etcd.io/docs/latest/op-guide/data_corruption/`,
+          );
 }
 
-function balancerProblems({ backends, down, forwards }: LoadBalancerStatus, { hosts }: ClusterStatus): Finding[] {
+function backendProblems({ backends, down }: LoadBalancerStatus, { hosts }: ClusterStatus): Finding[] {
+    const masters = hosts.filter(({ address }) => down.some((backend) => backend.startsWith(`${address}:`)));
     const haveNotJoined = down.every((backend) =>
-        hosts.some(({ address, membership }) => membership === "none" && backend.startsWith(`${address}:`)),
+        masters.some(({ address, membership }) => membership === "none" && backend.startsWith(`${address}:`)),
     );
-    return [
-        ...(down.length > 0
-            ? [
-                  (down.length === backends.length ? red : yellow)(
-                      `reaches no ready API server at ${down.join(", ")}`,
-                      haveNotJoined
-                          ? "run 'pulumi up': these masters have not joined"
-                          : "look at these masters, and at the firewalls between them and this host",
-                  ),
-              ]
-            : []),
-        ...(down.length < backends.length && !forwards
-            ? [
-                  red(
-                      "its nginx does not forward connections",
-                      "see 'journalctl -u kubeadm-ha-load-balancer' on this host",
-                  ),
-              ]
-            : []),
-    ];
+    const ill = masters
+        .filter(({ role, apiServerReady }) => role === "master" && !apiServerReady)
+        .map(({ name }) => name);
+    const advice = haveNotJoined
+        ? "run 'pulumi up': these masters have not joined"
+        : ill.length > 0
+          ? `follow the advice for ${ill.join(", ")}`
+          : "allow TCP from this host to these addresses in the firewalls; if a master has left or moved, run 'pulumi up'";
+    const level = down.length === backends.length ? red : yellow;
+    return down.length > 0 ? [level(`reaches no ready API server at ${down.join(", ")}`, advice)] : [];
 }
 
-/** Only a host that is off may be lost: `lost: true` removes its etcd member, which needs a quorum. */
-function adviceFor(reason: string, { node, failedAt }: HostStatus, status: ClusterStatus): string {
-    const [silence] = reason.split(" (the host said: "); // a banner can have any words
-    if (/waiting for handshake|timed out during banner exchange|did not finish/.test(silence)) {
-        return "it accepts connections, but is slow: look at its load, disk and network, then run this again";
-    }
-    if (failedAt === "command") {
-        return "SSH accepts the login: correct this error on the host, then run this again";
-    }
-    if (failedAt !== "connection") {
-        return `check login, host key and sudo, and /var/log/auth.log on ${failedAt === "bastion" ? "the bastion" : "this host"}`;
-    }
-    if (/ECONNREFUSED|Connection refused/.test(silence)) {
-        return "it refuses connections: check its SSH server, the port and the firewall";
-    }
-    if (!/E(HOST|NET)UNREACH|ETIMEDOUT|timed out|No route to host|did not (answer|reach)/.test(silence)) {
-        return "check its address, its SSH server and the network to it";
-    }
-    if (lacksQuorum(status)) {
-        return "switch it on, or check the network to it";
-    }
-    return node?.conditions.includes("Ready")
-        ? "its Node is Ready, so it may still run: check the network to it, and run this again in a minute"
-        : "switch it on; if it will not come back, set 'lost: true' on it";
+function forwardingProblems(
+    host: HostStatus,
+    { backends, down, forwards }: LoadBalancerStatus,
+    status: ClusterStatus,
+): Finding[] {
+    const advice = repairOf(host, status)
+        ? `run '${repairCommand(status, host.name)}'`
+        : "run 'systemctl restart kubeadm-ha-load-balancer' on this host";
+    return down.length < backends.length && !forwards ? [red("its nginx does not forward connections", advice)] : [];
 }
 
 function expiry(what: string, end: string | undefined, days: number, now: number, advice: string): Finding[] {
@@ -276,6 +284,3 @@ function expiry(what: string, end: string | undefined, days: number, now: number
         ? [red(`${what} has expired on ${end?.slice(0, 10)}`, advice)]
         : [yellow(`${what} expires on ${end?.slice(0, 10)}, in ${Math.floor(left)} days`, advice)];
 }
-
-const red = (words: string, advice: string): Finding => ({ level: "red", words, advice });
-const yellow = (words: string, advice: string): Finding => ({ level: "yellow", words, advice });

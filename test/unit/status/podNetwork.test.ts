@@ -6,6 +6,7 @@ import { drawTopology } from "../../../cli/status/topology";
 import { placesOf } from "../../../components/hostFiles/places";
 import { statusOf } from "../../../components/hostReport/clusterStatus";
 import { parseAnswer } from "../../../components/hostReport/hostAnswer";
+import { masterRole } from "../../../components/hostReport/nodeDifferences";
 import { podNetworkOf } from "../../../components/hostReport/podNetwork";
 import { problemsOf } from "../../../components/hostReport/problems";
 import { planCluster } from "../../../config/clusterPlan";
@@ -206,7 +207,9 @@ describe("status of the pod network", () => {
         const plan = planCluster(smallCluster(changes));
         const places = placesOf(plan);
         const nodes = places.flatMap(({ name, node }) =>
-            node ? `node ${name} v${plan.kubernetesVersion}  ${node.labels.join()} ${node.taints?.join()} Ready` : [],
+            node
+                ? `node ${name} v${plan.kubernetesVersion}  ${[...node.labels, ...(node.isMaster ? [`${masterRole}=`] : [])].join()} ${node.taints?.join()} Ready`
+                : [],
         );
         const answer = parseAnswer([...nodes, "fact pod-network read", ...lines].join("\n").replaceAll(" ", "\t"));
         return statusOf(

@@ -1,4 +1,5 @@
 import { strict as assert } from "node:assert";
+import { planInWords, planRepairs } from "../../../cli/repair/plan";
 import { inWords } from "../../../cli/status/inWords";
 import { pageOf } from "../../../cli/status/page";
 import { drawTopology } from "../../../cli/status/topology";
@@ -19,7 +20,16 @@ describe("status of a cluster", () => {
     const seconds = (date: string) => Date.parse(date) / 1000;
 
     const node = (name: string, taints = "", cordoned = "", ...conditions: string[]) =>
-        ["node", name, "v1.37.2", cordoned, "kubernetes.io/os=linux ", taints, "Ready", ...conditions].join("\t");
+        [
+            "node",
+            name,
+            "v1.37.2",
+            cordoned,
+            name[0] === "m" ? "node-role.kubernetes.io/control-plane=" : "",
+            taints,
+            "Ready",
+            ...conditions,
+        ].join("\t");
     const controlPlane = "node-role.kubernetes.io/control-plane:NoSchedule ";
     const nodes = [
         node("m1", controlPlane),
@@ -161,6 +171,81 @@ describe("status of a cluster", () => {
         );
         assert.match(words, /m3: its etcd database uses 80 % of its limit\n.*run 'npm run defragment'/);
         assert.doesNotMatch(words, /m2: its etcd database/);
+    });
+
+    describe("and its repair", () => {
+        const joined = "fact\tmembership\tjoined";
+        const healthy = (...lines) =>
+            answer(joined, 'fact\tetcd-health\t{"health":"true"}', "fact\tetcd_server_has_leader\t1", ...lines);
+        const listed = [node("m1", controlPlane), node("m2", controlPlane), node("m3", controlPlane), node("w1")];
+        const statusWith = (hosts, nodes = listed) =>
+            examined({
+                lb: answer(joined),
+                m1: healthy(...nodes),
+                m2: healthy(),
+                m3: healthy(),
+                w1: answer(joined),
+                ...hosts,
+            })[0];
+        const planned = (status, ...names) => planInWords(planRepairs(status, names));
+
+        it("has nothing to do in a healthy cluster", () => {
+            assert.equal(planned(statusWith({})), "There is nothing that this command can repair.");
+        });
+
+        it("restores what the host has a copy of, and names the rest", () => {
+            const w1 = answer(joined, "changed\t/etc/a\trestorable", "new\t/etc/b", "changed\t/usr/bin/kubelet");
+            assert.match(
+                planned(statusWith({ w1 })),
+                /restores \/etc\/a\n.*cannot repair.*\/etc\/b was added.*kubelet was changed/s,
+            );
+            assert.doesNotMatch(planned(statusWith({ w1 })), /restores \/(etc\/b|usr)|\/etc\/a was/);
+        });
+
+        it("gives a Node what it lacks, and leaves the taints and cordons of others", () => {
+            const m3 = ["node", "m3", "v1.37.2", "cordoned", "", "mine:NoSchedule", "Ready"].join("\t");
+            assert.match(
+                planned(statusWith({}, [...listed.slice(0, 2), m3, listed[3]])),
+                /role of a master\n.*the taint node-role.*cannot repair.*'kubectl taint node m3 mine:NoSchedule-'.*'kubectl uncordon m3'/s,
+            );
+        });
+
+        it("rebuilds a member only by name, with a quorum, and on a fit host", () => {
+            const down = (...lines) => answer(joined, "fact\tetcd-health\t", ...lines);
+            const rebuilds = (hosts, ...names) => /^ +rebuilds/m.test(planned(statusWith(hosts), ...names));
+            assert.ok(rebuilds({ m3: down() }, "m3"));
+            assert.ok(!rebuilds({ m3: down() }));
+            assert.match(planned(statusWith({ m3: down() })), /cannot repair.*'npm run repair -- m3 --stack prod'/s);
+            assert.ok(!rebuilds({ m1: down(), m2: down(), m3: down() }, "m3"));
+            assert.ok(!rebuilds({ m3: down("trouble\tred\tits disk is full") }, "m3"));
+        });
+
+        it("begins with the master that is down", () => {
+            const hosts = { m2: healthy("changed\t/etc/a\trestorable"), m3: healthy("fact\tstopped\tkubelet") };
+            assert.match(planned(statusWith(hosts)), /m3:.*m2:/s);
+        });
+
+        it("finds a pod network that is older than its Node", () => {
+            const flannel = [
+                "workload\taddon\tDaemonSet\tkube-flannel\tkube-flannel-ds\t4\t4",
+                "fact\tpod-network\tread",
+            ];
+            const restarts = (annotation, bridge) => {
+                const w1 = answer(joined, "fact\tflannel-range\t10.244.3.1/24", `fact\tbridge-range\t${bridge}`);
+                const nodes = [...listed, `node-detail\tw1\t${annotation}\t`, ...flannel];
+                return /restarts its pods/.test(planned(statusWith({ w1 }, nodes)));
+            };
+            const known = "flannel.alpha.coreos.com/backend-type";
+            assert.deepEqual(
+                [
+                    restarts(known, "10.244.3.1/24"),
+                    restarts(known, ""),
+                    restarts("", "10.244.3.1/24"),
+                    restarts(known, "10.244.1.1/24"),
+                ],
+                [false, false, true, true],
+            );
+        });
     });
 
     it("needs no API server", () => {

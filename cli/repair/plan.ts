@@ -1,0 +1,106 @@
+import { repairCommand } from "../../components/hostReport/advice";
+import type { ClusterStatus, HostStatus } from "../../components/hostReport/clusterStatus";
+import { problemsOf } from "../../components/hostReport/problems";
+import { type Repair, repairOf } from "../../components/hostReport/repairs";
+import { type Finding, findingsInWords } from "../findings";
+
+export interface HostRepair extends Repair {
+    host: HostStatus;
+}
+
+export interface RepairPlan {
+    /** In their order. */
+    repairs: HostRepair[];
+    /** The findings that the command has no repair for, by the name of the host. */
+    left: Map<string, Finding[]>;
+}
+
+/** The others need the load balancers and etcd. */
+const order = ["load-balancer", "etcd", "master", "worker"];
+
+/** @param names default: all hosts, but no etcd member is rebuilt */
+export function planRepairs(status: ClusterStatus, names: string[]): RepairPlan {
+    const isChosen = (name: string): boolean => names.length === 0 || names.includes(name);
+    const repairs = status.hosts
+        .filter(({ name }) => isChosen(name))
+        .flatMap((host): HostRepair[] => {
+            const repair = repairOf(host, status);
+            return repair ? [{ ...repair, host, mayRebuildMember: repair.mayRebuildMember && names.length > 0 }] : [];
+        })
+        .filter((repair) => actionsOf(repair).length > 0)
+        .sort((one, other) => rankOf(one) - rankOf(other));
+    const left = [...problemsOf(status)].map(([name, findings]): [string, Finding[]] => {
+        const planned = repairs.find(({ host }) => host.name === name);
+        const isRepaired = ({ advice }: Finding): boolean =>
+            planned !== undefined &&
+            advice.startsWith(`run '${repairCommand(status, name)}'`) &&
+            (planned.mayRebuildMember || !advice.includes("rebuilds"));
+        return [name, isChosen(name) ? findings.filter((finding) => !isRepaired(finding)) : []];
+    });
+    return { repairs, left: new Map(left) };
+}
+
+/** Within a role, a host that is down comes before one that needs the others for its repair. */
+function rankOf({ host, starts, restores, mayRebuildMember }: HostRepair): number {
+    const isDown = starts.length > 0 || host.apiServerReady === false || host.etcd?.answers === false;
+    const needsOthers = !isDown
+        ? 3
+        : mayRebuildMember && starts.length + restores.length === 0
+          ? 2
+          : Number(restores.length > 0);
+    return order.indexOf(host.role) * 4 + needsOthers;
+}
+
+export function needsStep({
+    starts,
+    enables,
+    restores,
+    createsNode,
+    restartsPodNetwork,
+    mayRebuildMember,
+}: Repair): boolean {
+    return (
+        starts.length + enables.length + restores.length > 0 || createsNode || restartsPodNetwork || mayRebuildMember
+    );
+}
+
+export function planInWords({ repairs, left }: RepairPlan): string {
+    const lines = repairs.flatMap((repair) => [
+        `${repair.host.name}:`,
+        ...actionsOf(repair).map((words) => `  ${words}`),
+    ]);
+    const findings = findingsInWords(left);
+    return [
+        ...(lines.length > 0
+            ? ["These hosts are repaired, masters one at a time:", ...lines]
+            : ["There is nothing that this command can repair."]),
+        ...(findings.length > 0
+            ? [
+                  "",
+                  `It cannot repair these${lines.length > 0 ? ", unless they follow from the above" : ""}:`,
+                  ...findings,
+              ]
+            : []),
+    ].join("\n");
+}
+
+function actionsOf(repair: HostRepair): string[] {
+    const { starts, enables, restores, givesNode, host } = repair;
+    const names = { role: "the role of a master", label: "the label", taint: "the taint" } as Record<string, string>;
+    return [
+        ...restores.map((setting) => `restores ${setting}`),
+        restores.length > 0 &&
+            `${host.role === "load-balancer" ? "reloads" : "restarts"} what uses that, and keeps changed files in /var/lib/kubeadm-ha/before-repair`,
+        ...starts.map((unit) => `starts ${unit}`),
+        ...enables.map((unit) => `enables ${unit}`),
+        repair.mayRebuildMember &&
+            "rebuilds its etcd member from the others, unless it starts, and keeps the old data in /var/lib/kubeadm-ha",
+        repair.createsNode && "creates its Node again, with its role, labels and taints. Its pods may restart",
+        repair.restartsPodNetwork && "restarts its pods, with the address range of its Node",
+        ...givesNode.map(({ kind, value }) =>
+            kind === "cordon"
+                ? "cordons its Node"
+                : `gives its Node ${names[kind]}${kind === "role" ? "" : ` ${value}`}`,
+        ),
+    ].filter((words) => words !== false);
+}

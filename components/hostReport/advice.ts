@@ -1,0 +1,135 @@
+import { commandLine } from "../../config/commandLine";
+import { type ClusterStatus, type HostStatus, isReady } from "./clusterStatus";
+import type { Difference } from "./hostAnswer";
+import { isLacking, type NodeDifference } from "./nodeDifferences";
+import { healthyMembers, repairOf } from "./repairs";
+
+/** @param name default: all hosts */
+export function repairCommand({ stack }: Pick<ClusterStatus, "stack">, name?: string): string {
+    return commandLine("repair", `${name ? `${name} ` : ""}--stack ${stack}`);
+}
+
+/** Tells how to read the log of a static pod without an API server. */
+export function logOf(container: string): string {
+    return `'crictl logs --tail 20 $(crictl ps --all --name ${container} --latest --quiet)' on this host says why`;
+}
+
+const joinAnew = "switch it off, and replace it with 'lost: true' (docs/operations/scaling.md)";
+
+/** What to do about those findings of `status` that have more than one cause. */
+export const adviceOn = {
+    endpoint(status: ClusterStatus): string {
+        const { hosts, endpoint } = status;
+        if (!hosts.some(({ apiServerReady }) => apiServerReady)) {
+            return "follow the advice for the masters";
+        }
+        return hosts.some(({ role }) => role === "load-balancer")
+            ? `follow the advice for the load balancers; if they have none, allow TCP from the masters to ${endpoint}`
+            : "make your load balancer forward to the masters of 'pulumi stack output backends'";
+    },
+
+    missingNode(name: string, status: ClusterStatus): string {
+        return `run '${repairCommand(status, name)}'. If a cloud controller has deleted the Node, first correct its name or providerId`;
+    },
+
+    unreadyNode(host: HostStatus, status: ClusterStatus): string {
+        const advice = lacksNetwork(host)
+            ? `its network add-on must be installed, and run there: 'kubectl get pods --all-namespaces --field-selector spec.nodeName=${host.name}' lists its pods`
+            : "run 'systemctl restart containerd kubelet' on this host; if it stays, 'journalctl -u kubelet' there says why";
+        return repairFirst(host, status) ?? advice;
+    },
+
+    condition(condition: string, name: string): string {
+        const resources: Record<string, string> = {
+            DiskPressure: "free disk space on this host, for example with 'crictl rmi --prune'",
+            MemoryPressure: `move pods away with 'kubectl drain ${name} --ignore-daemonsets', or give this host more memory`,
+            PIDPressure:
+                "end the program that starts so many processes: 'ps -eo nlwp,pid,comm --sort -nlwp' on this host lists it first",
+        };
+        return resources[condition] ?? `'kubectl describe node ${name}' shows who has set it, and why`;
+    },
+
+    nodeDifference(difference: NodeDifference, name: string, status: ClusterStatus): string {
+        if (isLacking(difference)) {
+            const edit = difference.kind === "role" ? "" : "; if it is new in the stack file, run 'pulumi up'";
+            return `run '${repairCommand(status, name)}'${edit}`;
+        }
+        return difference.kind === "other taint"
+            ? `run 'kubectl taint node ${name} ${difference.value}-', or add it to the taints of ${name} in the stack file`
+            : `if a run has stopped, run 'pulumi up'; else run 'kubectl uncordon ${name}', or set 'drained: true' on it`;
+    },
+
+    changeByHand({ kind, setting, restorable }: Difference, name: string, status: ClusterStatus): string {
+        const undo = restorable
+            ? `run '${repairCommand(status, name)}'`
+            : kind === "new"
+              ? `run 'mv ${setting} /root/' on this host`
+              : "copy it from a host of the same role, or from a backup";
+        return `${undo}; or accept that with '/usr/local/lib/kubeadm-ha/step accept-changes </dev/null' on this host`;
+    },
+
+    apiServer(host: HostStatus, status: ClusterStatus): string {
+        if (host.etcd && !host.etcd.hasLeader) {
+            return "follow the advice for its etcd member";
+        }
+        return (
+            repairFirst(host, status) ??
+            `${logOf("kube-apiserver")}. Correct that setting and run 'pulumi up'; if the host is at fault, ${joinAnew}`
+        );
+    },
+
+    silentMember(host: HostStatus, status: ClusterStatus): string {
+        if (repairOf(host, status)?.mayRebuildMember) {
+            return `run '${repairCommand(status, host.name)}': if the member does not start, that rebuilds it from the others`;
+        }
+        return healthyMembers(status).length > 0
+            ? "follow the other advice for this host first"
+            : (repairFirst(host, status) ?? `${logOf("etcd")}; if its data is damaged, follow docs/recovery.md`);
+    },
+};
+
+/** Source: kubernetes/pkg/kubelet/kubelet.go, updateRuntimeUp */
+export function lacksNetwork({ node }: HostStatus): boolean {
+    return node?.reason?.includes("runtime network not ready") ?? false;
+}
+
+/** A stopped service or a changed file is the likely cause of any other problem. */
+function repairFirst(host: HostStatus, status: ClusterStatus): string | undefined {
+    const { starts = [], restores = [] } = repairOf(host, status) ?? {};
+    return starts.length + restores.length > 0 ? `run '${repairCommand(status, host.name)}'` : undefined;
+}
+
+/** While the endpoint works, a member without a leader is only cut off from the others. */
+export function lacksQuorum({ hosts, endpointReady }: ClusterStatus): boolean {
+    const works = endpointReady || hosts.some(({ loadBalancer }) => loadBalancer?.forwards);
+    return !works && hosts.some(({ etcd }) => etcd?.answers) && !hosts.some(({ etcd }) => etcd?.hasLeader);
+}
+
+/** Only a host that is off may be lost: `lost: true` removes its etcd member, which needs a quorum. */
+export function adviceForSilentHost({ name, silent = "", node, failedAt }: HostStatus, status: ClusterStatus): string {
+    const [silence] = silent.split(" (the host said: "); // a banner can have any words
+    if (/waiting for handshake|timed out during banner exchange|did not finish/.test(silence)) {
+        return "it accepts connections, but is slow: look at its load, disk and network, then run this again";
+    }
+    if (failedAt === "command") {
+        return "SSH accepts the login: correct this error on the host, then run this again";
+    }
+    if (failedAt === "host-key") {
+        return "if it was reinstalled, follow 'Replace a host' in docs/operations/scaling.md; else correct its 'host' or its 'hostKey'";
+    }
+    if (failedAt !== "connection") {
+        return `correct the user, the key or the password for sudo under 'ssh'; 'journalctl -u ssh -u sshd' on ${failedAt === "bastion" ? "the bastion" : name} says why it refuses`;
+    }
+    if (/ECONNREFUSED|Connection refused/.test(silence)) {
+        return "it refuses connections: start its SSH server, and check 'ssh.port' and the firewall";
+    }
+    if (!/E(HOST|NET)UNREACH|ETIMEDOUT|timed out|No route to host|did not (answer|reach)/.test(silence)) {
+        return "check its address, its SSH server and the network to it";
+    }
+    if (lacksQuorum(status)) {
+        return "switch it on, or check the network to it";
+    }
+    return isReady(node)
+        ? "its Node is Ready, so it may still run: check the network to it, and run this again in a minute"
+        : "switch it on, or correct its 'host'; if it will not come back, set 'lost: true' on it";
+}
