@@ -171,13 +171,13 @@ function recordIn(state?: { inputs: Inputs }): z.output<typeof attemptRecord> | 
     return typeof input === "string" ? undefined : input;
 }
 
-/** Whether this only records a step or the drains, which the plan names anyway. */
+/** Whether this only records a step or a run, which the plan names anyway. */
 function isAttempt(urn: string): boolean {
     const { types, name } = partsOfUrn(urn);
     return (
         types.includes(clusterType) &&
         types.includes(stashType) &&
-        (name.endsWith(attemptSuffix) || /-(drains|drains-ended|taints-applied|unready-nodes)$/.test(name))
+        (name.endsWith(attemptSuffix) || /-((changes|drains)(-ended)?|taints-applied|unreachable)$/.test(name))
     );
 }
 

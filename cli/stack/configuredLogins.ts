@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { resolved } from "../../components/pulumi/resolved";
-import { type Connection, hopsOf } from "../../components/ssh/connection";
+import { type Connection, loginsOf } from "../../components/ssh/connection";
 import type { Elevation } from "../../components/ssh/sudo";
 import { sshEndpoints } from "../../config/ssh/sshEndpoint";
 import { clusterKey, hostsOfStack } from "./clusterHosts";
@@ -32,10 +32,4 @@ export async function addConfiguredLogins(clusters: ClusterInState[], settings: 
             }
         }
     }
-}
-
-/** The state of a `remote.Command` also has defaults of its plugin, which make no difference. */
-function loginsOf(connection: Connection): unknown[] {
-    const fields = ["host", "port", "user", "privateKey", "privateKeyPassword", "agentSocketPath", "openSsh"] as const;
-    return hopsOf(connection).map((hop) => fields.map((field) => hop[field]));
 }

@@ -44,12 +44,13 @@ import { FirstMaster } from "./firstMaster";
 import { knownAddresses, type LateClusterArgs } from "./lateAddresses";
 import { installAddons } from "./phases/addons";
 import { beforeDeletes } from "./phases/beforeDeletes";
-import { restartedNodes, waitForChangedNodes } from "./phases/changedNodes";
+import { recordChanges, takeBackDrains } from "./phases/changes";
+import { checkLast } from "./phases/checkLast";
 import { upgradeAdoptedContainerd } from "./phases/containerd";
 import { guardDeletion } from "./phases/deletionGuard";
-import { recordDrains } from "./phases/drains";
 import { checkEtcd, configureSnapshotStore, createExternalEtcd } from "./phases/etcd";
 import { checkLocalVolumes } from "./phases/localVolumes";
+import { lookFirst } from "./phases/lookFirst";
 import { patchHosts } from "./phases/maintenanceRound";
 import { joinMasters, stageMasters, updateMasters } from "./phases/masters";
 import { drainLeavingNodes } from "./phases/removal";
@@ -57,6 +58,7 @@ import { createSharedResources, type SharedResources } from "./phases/sharedReso
 import { snapshotOnNewMaster } from "./phases/snapshot";
 import { changeTaints } from "./phases/taints";
 import { joinWorkers, prepareWorkers, updateWorkers } from "./phases/workers";
+import type { PreviousCluster } from "./previousCluster";
 import { reportProgress } from "./progress";
 import type { Recovery } from "./recovery";
 import { Run } from "./run";
@@ -83,8 +85,11 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     const firstMaster = new FirstMaster(name, plan, child);
     const run = new Run(inputs, cluster, resources, firstMaster, checkAgainstState);
     const adoptionGuard = new AdoptionGuard(run);
-    const drains = recordDrains(run); // also uncordons the nodes whose drain is taken back
-    const shared = createSharedResources(run, drains.waits, adoptionGuard.beforeSteps());
+    const changes = recordChanges(run);
+    const shared = createSharedResources(run, changes.waits, adoptionGuard.beforeSteps());
+
+    // Reach the hosts that change. No step begins before that.
+    run.planned.beginAfter(run.work.start(lookFirst(run, changes).then(() => takeBackDrains(run, changes))));
 
     // Prepare these hosts, all at once. One master initializes the cluster, once in its life.
     const masters = plan.masters.map((host) => new JoiningMaster({ ...shared, host }, firstMaster.record, child));
@@ -116,7 +121,7 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     // Workers are prepared from the start, unless they have a new disk. Update the running ones in batches, while new ones join.
     const workers = prepareWorkers(shared, { forNewDisks: onMasterAfter([granted]) }, child);
     const beforeWorkers = [granted, ...balancers.ready, ...updated.all, ...dnsAndProxy];
-    const allUpdated = updateWorkers(plan, workers, initialized, beforeWorkers).and(updated);
+    updateWorkers(plan, workers, initialized, beforeWorkers);
     const allJoined = joinWorkers(workers, [initialized, ...forgotten, ...updated.all, granted]).and(joined);
     upgradeAdoptedContainerd(plan, masters, workers, [...allJoined.all, ...balanced]);
     const tainted = changeTaints(run, run.resourcesSoFar());
@@ -129,10 +134,10 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     recovery?.record(cluster, allAbove());
     guardDeletion(onMasterAfter(allAbove()), shared.wholeCluster, child);
     const everything = [run.resourcesSoFar(), tainted, addons.objectResources()];
-    const finished = beforeDeletes(run, drains, everything, async (previous) => {
-        await waitForChangedNodes(run, previous, await restartedNodes(run, drains, allUpdated));
+    const check = (previous: PreviousCluster): Promise<void> => checkLast(run, previous, changes);
+    const finished = beforeDeletes(run, changes, everything, check, async (previous) => {
         const volumes = await checkLocalVolumes(run, previous);
-        await drainLeavingNodes(run, previous, drains, volumes);
+        await drainLeavingNodes(run, previous, changes, volumes);
         await snapshotOnNewMaster(run, previous);
     });
     // Then Pulumi deletes the steps of the hosts that leave, in the opposite order: so a node leaves before its load balancer.

@@ -10,13 +10,16 @@ import type { Role } from "../hostFiles/hostSettings";
 import { maintainedVersion } from "../hostFiles/maintainCommand";
 import type { MachineRecord } from "../machines/machineRecord";
 import { addonsType, adoptionType, clusterType, loadBalancerType } from "../pulumi/clusterTypes";
+import { formerChangeRecord } from "../pulumi/earlierStates";
 import type { ResourceOutputs } from "../pulumi/lastOutputs";
+import { revealed } from "../pulumi/markedSecrets";
 import { etcdMemberType, masterType } from "../pulumi/nodeTypes";
 import { stashType, stepTypes } from "../pulumi/pluginTypes";
-import { type Kind, kinds } from "../pulumi/resourceNames";
+import { attemptSuffix, type Kind, kinds } from "../pulumi/resourceNames";
 import { type ClusterStepName, storedArguments } from "../pulumi/steps";
 import { parseUrn, type Urn } from "../pulumi/urn";
 import type { Connection } from "../ssh/connection";
+import type { SavedStep } from "../ssh/plannedSteps";
 import type { AppliedConfig } from "./clusterRecord";
 
 /** A cluster as the last run has left it in the state. Names of resources lack that of the cluster: "m1-join". */
@@ -41,10 +44,8 @@ export interface PreviousCluster {
     applied?: AppliedConfig;
     /** By the name of the host. */
     machines: Map<string, MachineRecord>;
-    /** The number of the last run that drained nodes, those that were to leave, and the last such run that got to its end. */
-    drains: { attempt: number; leaving: string[]; ended: number };
-    /** The nodes for which the last run has failed, because it had changed them and they were not Ready. */
-    unready: string[];
+    /** Of the last run that has changed a host, and the number of the last such run that got to its end. */
+    changes: ChangeRecord & { ended: number };
     taints?: TaintRecord;
     steps: StepInState[];
     /** The stdout of its commands, by their names. */
@@ -63,6 +64,16 @@ export interface PreviousHost {
     kubernetesVersion?: string;
 }
 
+/** Is saved before a run changes a host. */
+export interface ChangeRecord {
+    /** Counts those runs. */
+    attempt: number;
+    /** The nodes that are to leave. */
+    leaving: string[];
+    /** The hosts that must work in the end, because they join or restart, or because they might be removed already. */
+    hosts: string[];
+}
+
 export interface TaintRecord {
     /** As configured, by node. */
     wanted: Record<string, Taint[]>;
@@ -73,11 +84,9 @@ export interface TaintRecord {
     applied: number;
 }
 
-export interface StepInState {
+export interface StepInState extends SavedStep {
     name: string;
     type: string;
-    /** Its command for an update. */
-    update?: string;
 }
 
 interface Resource extends Urn {
@@ -97,8 +106,10 @@ export function previousCluster(state: ResourceOutputs, cluster: string, id?: st
     const { outputs, resources } = findCluster(state, cluster, id);
     const steps = resources.filter(({ type }) => stepTypes.includes(type));
     const commands = [...steps, ...resources.filter(({ type }) => type === "command:local:Command")];
-    const stashed = (name: string): unknown =>
-        resources.find((one) => one.type === stashType && one.name === name)?.outputs.input;
+    const stashes = new Map(resources.filter(({ type }) => type === stashType).map((one) => [one.name, one]));
+    const stashed = (name: string): unknown => stashes.get(name)?.outputs.input;
+    const attemptOf = (step: string): number | undefined =>
+        (revealed(stashed(step + attemptSuffix)) as { number?: number } | undefined)?.number;
     const taints = stashed("taints") as TaintRecord | undefined;
     const stepOf = (step: ClusterStepName): Resource | undefined => steps.find(({ name }) => name === step);
     const isInitialized = stepOf("first-master-found") !== undefined;
@@ -115,15 +126,15 @@ export function previousCluster(state: ResourceOutputs, cluster: string, id?: st
         endpoint: outputs.endpoint as string | undefined,
         applied: outputs.applied as AppliedConfig | undefined,
         machines: machinesOf(resources),
-        drains: {
+        changes: {
             attempt: 0,
             leaving: [],
-            ...(stashed("drains") as object),
-            ended: Number(stashed("drains-ended") ?? 0),
+            hosts: [],
+            ...((stashed("changes") ?? stashed(formerChangeRecord)) as object),
+            ended: Number(stashed("changes-ended") ?? stashed(`${formerChangeRecord}-ended`) ?? 0),
         },
-        unready: (stashed("unready-nodes") as string[] | undefined) ?? [],
         taints: taints && { ...taints, applied: Number(stashed("taints-applied") ?? 0) },
-        steps: steps.map(({ type, name, outputs }) => ({ type, name, update: unwrapRpcSecret(outputs.update) })),
+        steps: steps.map(({ type, name, outputs }) => ({ type, name, outputs, attempt: attemptOf(name) })),
         reports: new Map(commands.map(({ name, outputs }) => [name, String(outputs.stdout ?? "")])),
         network: networkOf(resources),
         addons: resources

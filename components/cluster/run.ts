@@ -8,6 +8,7 @@ import { ProgramWork } from "../pulumi/programWork";
 import { resolved } from "../pulumi/resolved";
 import { AnyMaster } from "../ssh/anyMaster";
 import { runStep } from "../ssh/hostScripts";
+import { PlannedSteps } from "../ssh/plannedSteps";
 import type { HostCommand } from "../ssh/runOnHosts";
 import type { StepRunner } from "../ssh/stepRunner";
 import type { ClusterInputs } from "./clusterInputs";
@@ -47,6 +48,7 @@ export class Run {
     /** Every step waits for this. It rejects if the run would harm the cluster. */
     readonly checked: Promise<CheckedState>;
     readonly runner: StepRunner;
+    readonly planned: PlannedSteps = new PlannedSteps();
 
     /**
      * @param cluster the component, which gets the messages
@@ -79,6 +81,12 @@ export class Run {
     /** The resources of the cluster that are registered by now. */
     resourcesSoFar(): pulumi.Resource[] {
         return [...this.resources];
+    }
+
+    /** Their names. */
+    namesSoFar(): string[] {
+        // The SDK does not declare this field, and a URN is known only after the resource's turn.
+        return this.resources.map((resource) => (resource as unknown as { __name: string }).__name);
     }
 
     /** For `anyMaster`: runs a script of hosts/steps without a resource. @param script its name and its arguments */

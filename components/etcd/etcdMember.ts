@@ -109,7 +109,7 @@ export class EtcdMember extends pulumi.ComponentResource {
             files: pki.clusterFile.apply((clusterFile) => [clusterFile, file]),
         };
         const joined = this.host.register("join-etcd", inputs, { parent: this, dependsOn: after });
-        checkStillJoined(this, joined, machines?.get(host.name));
+        checkStillJoined(this, "join-etcd", joined, machines?.get(host.name));
         return joined;
     }
 

@@ -8,7 +8,7 @@ import { waitForSshd } from "../ssh/firstContact";
 import type { Host } from "../ssh/host";
 import { unknownText } from "../ssh/projectFiles";
 import type { SshAccess } from "../ssh/sshAccess";
-import { type MachineFacts, nextRecord } from "./machineRecord";
+import { isBooting, type MachineFacts, nextRecord } from "./machineRecord";
 
 /** The machine of a host that has an `instance`, comes from other resources, or is trusted on first use. */
 export class Machine {
@@ -54,9 +54,7 @@ export class Machine {
 
     /** Waits for the sshd of a new or changed machine. @param parent shows the progress */
     async booted(parent: pulumi.Resource): Promise<void> {
-        const facts = await this.facts;
-        const isChanged = nextRecord(facts).changes !== (facts.former?.changes ?? 0);
-        if (this.work.mayConnect && (!facts.isPrepared || isChanged)) {
+        if (isBooting(await this.facts) && this.work.mayConnect) {
             await waitForSshd((await resolved(this.access.connection(this.name))) as Connection, parent);
         }
     }

@@ -63,6 +63,11 @@ export function hasChangedResources({ resources, resourcesBefore, former }: Mach
     return resources !== resourcesBefore && resources !== former?.resources;
 }
 
+/** Whether the machine is new or has changed, so that it may still boot. */
+export function isBooting(machine: MachineFacts): boolean {
+    return !machine.isPrepared || nextRecord(machine).changes !== (machine.former?.changes ?? 0);
+}
+
 export function nextRecord(machine: MachineFacts): MachineRecord {
     const { instance, resources, sources, address, former, resourcesBefore } = machine;
     const hasChanged = hasNewInstance(machine) || resources !== (former?.resources ?? resourcesBefore);

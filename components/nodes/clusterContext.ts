@@ -4,6 +4,7 @@ import type { Machine } from "../machines/machine";
 import type { Pki } from "../pki/pki";
 import { Host, type HostArgs } from "../ssh/host";
 import type { HostStep } from "../ssh/hostStep";
+import type { PlannedSteps } from "../ssh/plannedSteps";
 import type { SshAccess } from "../ssh/sshAccess";
 import type { StepRunner } from "../ssh/stepRunner";
 import type { RolloutWaits } from "../workloads/rolloutWaits";
@@ -23,6 +24,8 @@ export interface ClusterContext {
     runner?: StepRunner;
     /** Whether `recover --state` has taken the cluster into this stack. Default: no. */
     isRecovered?: boolean;
+    /** Gets the steps of all hosts. Default: none. */
+    planned?: PlannedSteps;
     pki: Pki;
     gates: UpgradeGates;
     waits: RolloutWaits;
@@ -40,10 +43,15 @@ export interface ClusterStepArgs extends Pick<ClusterContext, "cluster" | "plan"
 }
 
 export function clusterHost(
-    { cluster, clusterId, wholeCluster, access, runner, isRecovered, repairs }: ClusterContext,
+    { cluster, clusterId, wholeCluster, access, runner, isRecovered, repairs, planned, machines }: ClusterContext,
     name: string,
     own: Pick<HostArgs, "rebuilds" | "scripts" | "brief">,
 ): Host {
-    const shared = { cluster, clusterId, wholeCluster, access, runner, isRecovered };
-    return new Host(name, { ...shared, repairs: repairs[name], ...own });
+    const shared = { cluster, clusterId, wholeCluster, access, runner, isRecovered, planned };
+    return new Host(name, {
+        ...shared,
+        repairs: repairs[name],
+        plannedRebuilds: machines?.get(name)?.rebuilds,
+        ...own,
+    });
 }

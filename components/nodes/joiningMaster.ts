@@ -161,11 +161,9 @@ export function certificatesEnd(...steps: HostStep[]): pulumi.Output<string> {
 /**
  * A file that makes `maintain` run if the engine was killed during this master's upgrade, and the configuration has the
  * previous version again. The state has that version, too, so Pulumi would not run it.
- * @param staged this master's step `stage`, which reports it (hosts/lib/control-plane/way-back.sh)
+ * @param report of this master's step `stage` (hosts/lib/control-plane/way-back.sh)
  */
-export function reversedUpgrade(staged: HostStep): pulumi.Output<DeliveredFile[]> {
-    return staged.stdout.apply((report) => {
-        const time = /^reversed=(\S+)$/m.exec(report ?? "")?.[1];
-        return time ? [{ path: "/run/kubeadm-ha/reversed-upgrade", mode: "0644", content: `${time}\n` }] : [];
-    });
+export function reversedUpgrade(report: string): DeliveredFile[] {
+    const time = /^reversed=(\S+)$/m.exec(report)?.[1];
+    return time ? [listFile("reversed-upgrade", [time])] : [];
 }

@@ -14,7 +14,7 @@ import { shortDigest } from "../hostFiles/shortDigest";
 import { formerIdentity } from "../pulumi/earlierStates";
 import { componentTypes } from "../pulumi/nodeTypes";
 import type { HostStepName } from "../pulumi/steps";
-import type { Host } from "../ssh/host";
+import type { Host, StepInputs } from "../ssh/host";
 import type { HostStep } from "../ssh/hostStep";
 import type { ClusterContext } from "./clusterContext";
 import { checkStillJoined } from "./joinChecks";
@@ -104,7 +104,7 @@ export abstract class ClusterNode extends NodeComponent {
 
     /** Checks in later runs that the node is still there, and drains it if the configuration says so. */
     protected afterJoin(joined: HostStep): void {
-        checkStillJoined(this, joined, this.args.machines?.get(this.config.name));
+        checkStillJoined(this, "join", joined, this.args.machines?.get(this.config.name));
         if (this.config.drained) {
             this.host.register("drain", { files: this.withIdentity() }, { parent: this, dependsOn: joined });
         }
@@ -116,14 +116,14 @@ export abstract class ClusterNode extends NodeComponent {
      * but not for those that join.
      * @param initialized the initialization of the cluster
      * @param after steps before this node is changed; if their nodes leave too, they leave after this one
-     * @param more files in addition to those that the node always gets
      */
-    reconcile(initialized: pulumi.Resource, after: pulumi.Resource[], more: Files = []): HostStep {
+    reconcile(initialized: pulumi.Resource, after: pulumi.Resource[], reported?: StepInputs["reported"]): HostStep {
         const { plan, gates, waits } = this.args;
         const inputs = {
             // With these in the command, a plan shows that they change.
             args: [plan.kubernetesVersion, this.settingsDigest()],
-            files: pulumi.all([this.maintainFiles(), more]).apply((all) => all.flat()),
+            files: this.maintainFiles(),
+            reported,
             deleteFiles: [drainSettings(plan.drain)],
         };
         const earlier = [initialized, this.prepared, ...gates.behind(after)];

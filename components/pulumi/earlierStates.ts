@@ -61,6 +61,10 @@ export function stepsMovedFrom(parent: pulumi.Output<pulumi.URN> | undefined): p
     };
 }
 
+// In version 0.4.0, only a run that drained nodes was recorded.
+
+export const formerChangeRecord = "drains";
+
 // In version 0.4.0, the record of a machine did not name the resources that it comes from, but had one digest of them all.
 
 /** Whether the resources with this digest were those of the leaving host, and of no host that stays. */

@@ -13,6 +13,9 @@ export interface Attempt {
     number: pulumi.Output<number>;
 }
 
+/** Follows a step's files on its stdin, so that each attempt runs. */
+export const attemptLine = (number: number): string => `#attempt ${number}\n`;
+
 interface Recorded {
     digest?: string;
     number?: number;

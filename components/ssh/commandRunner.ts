@@ -2,7 +2,7 @@ import { remote } from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import type { ResourceOutputs } from "../pulumi/lastOutputs";
 import { undoSuffix } from "../pulumi/resourceNames";
-import { recordAttempt } from "./attempt";
+import { attemptLine, recordAttempt } from "./attempt";
 import type { StepArgs, StepRunner } from "./stepRunner";
 
 /** A Command can fail with "EOF" if it ends before it has read its stdin. */
@@ -58,6 +58,6 @@ function commandsOf(step: StepArgs, attempt: pulumi.Input<number> = 0): Commands
         create,
         update,
         delete: last && pulumi.interpolate`tail -n 1 | base64 -d | ${last}`,
-        stdin: pulumi.interpolate`${stdin}#attempt ${attempt}\n${lastLine}\n`,
+        stdin: pulumi.interpolate`${stdin}${pulumi.output(attempt).apply(attemptLine)}${lastLine}\n`,
     };
 }

@@ -25,3 +25,9 @@ export function hopsOf(to: Connection): Connection[] {
 export function agentOf({ agentSocketPath }: Pick<Connection, "agentSocketPath">): string | undefined {
     return agentSocketPath ?? process.env.SSH_AUTH_SOCK;
 }
+
+/** The state of a `remote.Command` also has defaults of its plugin, which make no difference. */
+export function loginsOf(connection: Connection): unknown[] {
+    const fields = ["host", "port", "user", "privateKey", "privateKeyPassword", "agentSocketPath", "openSsh"] as const;
+    return hopsOf(connection).map((hop) => fields.map((field) => hop[field]));
+}

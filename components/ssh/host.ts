@@ -4,8 +4,9 @@ import { secretIfAny, withSecretsMarked } from "../pulumi/keepSecret";
 import { holdResource, resourceName, stepResource } from "../pulumi/resourceNames";
 import { type HostStepName, hostSteps, type StepName, steps } from "../pulumi/steps";
 import type { ConnectionArgs } from "./connection";
-import { allScripts, hostScripts, runStep, unpackAndRun } from "./hostScripts";
+import { allScripts, hostScripts, installScripts, runAfterFirstLine, runStep } from "./hostScripts";
 import type { HostStep } from "./hostStep";
+import type { PlannedSteps } from "./plannedSteps";
 import { ReleasedHostMethods, type StepCall } from "./releasedHostMethods";
 import type { SshAccess } from "./sshAccess";
 import { pluginRunner, type StepArgs, type StepRunner } from "./stepRunner";
@@ -24,6 +25,8 @@ export interface StepInputs {
     args?: (string | number)[];
     /** Their stdin. Secrets reach a host in no other way. */
     files?: pulumi.Input<DeliveredFile[]>;
+    /** Further files, from the stdout of an earlier step on this host. */
+    reported?: { by: HostStep; files(report: string): pulumi.Input<DeliveredFile[]> };
     deleteArgs?: (string | number)[];
     deleteFiles?: pulumi.Input<DeliveredFile[]>;
     /** The host that the resource is named after. Default: the one that runs it. */
@@ -52,6 +55,10 @@ export interface HostArgs {
     repairs?: pulumi.Output<number>;
     /** Number of times that the host has got a new disk. With each one, its steps run again. Default: none */
     rebuilds?: pulumi.Output<number>;
+    /** The same number. `rebuilds` also waits until the machine is ready for its steps. */
+    plannedRebuilds?: pulumi.Output<number>;
+    /** Gets each step, and holds the first one back. Default: none */
+    planned?: PlannedSteps;
     /** Whether previews name the changed files, but do not show their text. Then the state is smaller. Default: no. */
     brief?: boolean;
 }
@@ -82,7 +89,21 @@ export class Host extends ReleasedHostMethods {
         const step = steps[name];
         const others = { join: this.joined, cluster: this.args.wholeCluster };
         const deletedWith = step.deletedWith && others[step.deletedWith];
-        const resource = this.add(this.resourceOf(name, inputs), this.callOf(name, inputs), { deletedWith, ...opts });
+        const { planned } = this.args;
+        // All other steps follow a host's first one.
+        const dependsOn = step.deliversScripts && planned?.mayBegin.then(() => opts.dependsOn ?? []);
+        const call = this.callOf(name, inputs);
+        const args = this.runnerArgs(call);
+        const options = { deletedWith, ...opts, ...(dependsOn && { dependsOn }) } as pulumi.CustomResourceOptions;
+        const resource = this.add(this.resourceOf(name, inputs), call, options, args);
+        planned?.add({
+            host: this.name,
+            step: name,
+            name: stepResource(inputs.about ?? this.name, name, inputs.suffix),
+            resource,
+            parent: opts.parent,
+            args: (reportOf) => (inputs.reported || this.args.rebuilds ? this.earlyArgs(name, inputs, reportOf) : args),
+        });
         if (step.joins) {
             this.joined = resource;
         }
@@ -132,10 +153,21 @@ export class Host extends ReleasedHostMethods {
             .apply(([known, repairs]) => (repairs ? [...known, listFile("repairs", [`${repairs}`])] : known));
     }
 
-    private callOf(name: StepName, inputs: StepInputs): StepCall {
+    private earlyArgs(name: StepName, inputs: StepInputs, reportOf: (step: HostStep) => string): StepArgs {
+        const early = new Host(this.name, { ...this.args, rebuilds: this.args.plannedRebuilds });
+        return early.runnerArgs(early.callOf(name, inputs, reportOf));
+    }
+
+    private callOf(
+        name: StepName,
+        inputs: StepInputs,
+        reportOf = ({ stdout }: HostStep): pulumi.Input<string> => stdout,
+    ): StepCall {
         const step = steps[name];
         const { cluster, isRecovered, scripts } = this.args;
-        const { args = [], deleteArgs = [], files, deleteFiles, updatesOnCreate } = inputs;
+        const { args = [], deleteArgs = [], reported, deleteFiles, updatesOnCreate } = inputs;
+        const later = reported && pulumi.output(reportOf(reported.by)).apply((report) => reported.files(report ?? ""));
+        const files = later ? pulumi.all([inputs.files ?? [], later]).apply((all) => all.flat()) : inputs.files;
         const followsDrift = name in hostSteps && (step.update || step.delete) && !step.ignoresDrift;
         const hold = step.delete && holdResource(cluster, this.name, this.resourceOf(name, inputs), step.hold);
         return {
@@ -153,8 +185,13 @@ export class Host extends ReleasedHostMethods {
         };
     }
 
-    protected add(resource: string, call: StepCall, opts: pulumi.CustomResourceOptions): HostStep {
-        const step = this.runner(resource, this.runnerArgs(call), opts);
+    protected add(
+        resource: string,
+        call: StepCall,
+        opts: pulumi.CustomResourceOptions,
+        ofStep: StepArgs = this.runnerArgs(call),
+    ): HostStep {
+        const step = this.runner(resource, ofStep, opts);
         if (call.hold) {
             const { parent, deletedWith, retainOnDelete } = opts;
             const subject = `${this.name} ${call.hold.script ?? call.delete}`;
@@ -173,8 +210,10 @@ export class Host extends ReleasedHostMethods {
 
     protected runnerArgs(call: StepCall): StepArgs {
         const { create, update, delete: last, deletesFailed, joins, files, deleteFiles, scripts } = call;
-        const command = (script: string | undefined, start = scripts ? unpackAndRun : runStep): string | undefined =>
-            script && asRoot(start(script), this.elevation);
+        const command = (
+            script: string | undefined,
+            start = scripts ? runAfterFirstLine : runStep,
+        ): string | undefined => script && asRoot(start(script), this.elevation);
         const stdin = files ? this.stdinOf(files) : this.noFiles;
         const isRepeatable = create !== undefined && update !== undefined;
         return this.withLogin({
@@ -210,5 +249,7 @@ export class Host extends ReleasedHostMethods {
 
 function withScripts(scripts: string[], stdin: pulumi.Output<string>): pulumi.Output<string> {
     // Only first steps get containerd's settings. So with a registry's password, previews still show the other files.
-    return pulumi.all([hostScripts(scripts), secretIfAny(stdin)]).apply(([archive, rest]) => `${archive}\n${rest}`);
+    return pulumi
+        .all([hostScripts(scripts), secretIfAny(stdin)])
+        .apply(([archive, rest]) => `${installScripts}\n${archive}\n${rest}`);
 }

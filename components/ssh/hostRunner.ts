@@ -40,7 +40,7 @@ export class NotReached extends Error {
 /** What is known of a command before its login, too. */
 export interface RunListener extends Listener {
     /** Receives the reason of each failed attempt to connect, if another one follows. */
-    retries?(words: string): void;
+    retries?(words: string, failedAt: FailedAt): void;
     /** Is called after the login. */
     reached?(): void;
 }
@@ -142,7 +142,8 @@ export class HostRunner {
                     const reasons = cause === error ? reason : `${cause.message}; then: ${reason}`;
                     throw new NotReached(`${what}${attempts}: ${reasons}${adviceOn(reasons)}`, { cause });
                 }
-                listener.retries?.(`${host} is not reached yet (attempt ${failures} of ${limit + 1}): ${reason}`);
+                const words = `${host} is not reached yet (attempt ${failures} of ${limit + 1}): ${reason}`;
+                listener.retries?.(words, failedAtOf(error as Error));
                 // As long as for connections that fail, but with fewer attempts.
                 const rest = isRefused ? secondsAfterRefusal(refused, limit) * 1_000 : pause;
                 await sleep(rest, undefined, { signal }).catch(() => {});

@@ -51,11 +51,23 @@ export function runStep(step: string): string {
     return `${installed}/step ${step}`;
 }
 
+/**
+ * Shell commands that install the scripts, stdin's next line. They may be immutable (hosts/lib/core/immutable-scripts.sh). keepalived
+ * runs one of them as the user nobody.
+ */
+export const installScripts: string = unpackInto(
+    installed,
+    (unpack) => `{ chattr -R -i . 2>/dev/null; ${unpack}; } && chmod -R a+rX .`,
+);
+
 /** Shell command that unpacks the scripts, stdin's first line, and runs a step with them. */
 export function unpackAndRun(step: string): string {
-    // The scripts may be immutable (hosts/lib/core/immutable-scripts.sh). keepalived runs one of them as the user nobody.
-    const around = (unpack: string): string => `{ chattr -R -i . 2>/dev/null; ${unpack}; } && chmod -R a+rX .`;
-    return `sh -c '${unpackInto(installed, around)} && exec ${runStep(step)}'`;
+    return `sh -c '${installScripts} && exec ${runStep(step)}'`;
+}
+
+/** Shell command that runs stdin's first line, and then a step. The error of a `remote.Command` shows its whole command. */
+export function runAfterFirstLine(step: string): string {
+    return `sh -c 'read -r c && eval "$c" && exec ${runStep(step)}'`;
 }
 
 /**

@@ -79,7 +79,11 @@ export async function runOnHost(
             const to = { ...((await resolved(login.connection)) as Connection), dialErrorLimit };
             const elevation = (await resolved(login.elevation)) as Elevation;
             const input = await resolved(stdinFor(stdin, elevation));
-            const stdout = await runner.run(to, asRoot(command, elevation), input, { hear, read, retries: say });
+            const stdout = await runner.run(to, asRoot(command, elevation), input, {
+                hear,
+                read,
+                retries: say && ((words) => say(words)),
+            });
             if (report && !report.test(stdout)) {
                 const said = [stdout, ...output.stderr].join("\n");
                 return { failed: withGreeting("the command has ended without a report", said), failedAt: "command" };

@@ -1,6 +1,5 @@
-# departures: checks, before anything changes, that every host that is to leave can leave. A host that is down cannot
-# leave by itself, and enough of the remaining masters must be healthy for etcd's quorum. Runs on the load balancer's
-# host, which reaches all masters.
+# departures: checks, before anything changes, that enough of the masters that stay are healthy for etcd's quorum. Runs on the
+# load balancer's host, which reaches all masters.
 # The roster has a line for each host: "ROLE NAME ADDRESS SSH-PORT API-SERVER", or "lost NAME".
 set -euo pipefail
 . "$STEP_LIB/core/cluster-id.sh"
@@ -34,41 +33,11 @@ ask_node() {
 
 is_ready_node() { [[ $(ask_node "$@") == *"\"cells\":[\"$1\",\"Ready"* ]]; }
 
-# Succeeds if the worker is Ready, or is no longer in the cluster.
-worker_fine() {
-  local answer
-  answer=$(ask_node "$1") || true
-  [[ $answer == *"\"cells\":[\"$1\",\"Ready"* || $answer == *'"reason":"NotFound"'* ]] && return
-  log_line "$answer"
-  return 1
-}
-
 # After a recovery (docs/recovery.md), the load balancer may still forward to masters that are no longer in the cluster.
 gone_already() { [[ $(ask_node "$1") == *'"reason":"NotFound"'* ]]; }
 
-# host_runs ROLE SSH-SERVER API-SERVER: a firewall may keep this host from the SSH port.
-host_runs() { is_port_open "$2" || { [ "$1" = master ] && is_port_open "$3"; }; }
-
-# Retries for a while, because an API server may have just started. A master that never joined has nothing to leave.
-fine() {
-  local role=$1 name=$2 api_server=$3
-  if [ "$role" = master ]; then
-    ! is_back_end "$api_server" || within 10 master_ready "$api_server" || gone_already "$name" || ! has_cluster
-  else
-    within 10 worker_fine "$name"
-  fi
-}
-
-# Asks all hosts at the same time: there may be hundreds.
-refuse_dead() {
-  local role name address port api_server dead
-  dead=$(while read -r role name address port api_server; do
-    (host_runs "$role" "$address:$port" "$api_server" || fine "$role" "$name" "$api_server" || echo "$name") &
-  done < <(departing) && wait)
-  [ -n "$dead" ] || return 0
-  die "$(sort <<<"$dead" | paste -sd ' ') should leave the cluster, but does not answer, and a host that is down cannot leave by itself" \
-    "switch it on and run 'pulumi up' again; if it will not come back, put its entry back into the configuration with 'lost: true', run 'pulumi up', then delete the entry"
-}
+# host_runs SSH-SERVER API-SERVER: a firewall may keep this host from the SSH port.
+host_runs() { is_port_open "$1" || is_port_open "$2"; }
 
 # This host cannot ask etcd, so it sees no alarm. The step `leave` does, and checks the quorum again.
 refuse_too_few_masters() {
@@ -84,7 +53,7 @@ refuse_too_few_masters() {
       condition=healthy healthy=$((healthy + 1))
     elif gone_already "$name"; then
       continue
-    elif host_runs "$role" "$address:$port" "$api_server"; then
+    elif host_runs "$address:$port" "$api_server"; then
       condition=slow
     else
       condition=dead dead+=" $name"
@@ -124,7 +93,6 @@ refuse_other_load_balancer "$cluster_ca"
 leaving=''
 if [ -e "$roster" ]; then
   leaving=$(departing | cut -d' ' -f2 | paste -sd ' ')
-  refuse_dead
   refuse_too_few_masters
 fi
 forward_to_present_masters

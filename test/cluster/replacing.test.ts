@@ -18,7 +18,7 @@ describePart("replacing a lost master", { hosts: ["m1", "m2", "m3", "w1"] }, () 
         changesNothing(() =>
             cluster.upFails(
                 cluster.hostsWith({ m2: null }),
-                /m2 should leave the cluster, but does not answer.*put its entry back into the configuration with 'lost: true'/s,
+                /m2 does not answer.*put its entry back with 'lost: true'/s,
             ),
         ));
 

@@ -3,7 +3,7 @@ import { requireNoFailure } from "../../pulumi/failedResources";
 import { leavingHosts, type PreviousCluster } from "../previousCluster";
 import type { Run } from "../run";
 import { someNames } from "../someNames";
-import type { Drains } from "./drains";
+import { type Changes, clearDrains } from "./changes";
 
 type Resources = pulumi.Resource[] | Promise<pulumi.Resource[]>;
 
@@ -12,23 +12,30 @@ type Resources = pulumi.Resource[] | Promise<pulumi.Resource[]>;
  * nothing before the program has succeeded, so an error keeps every host. The work has no resources: any master will do for it,
  * and a delete has only the inputs of an earlier run.
  * @param after all resources of the cluster
- * @param last does not run in a preview
+ * @param check must pass before the changes count as complete. Neither it nor `last` runs in a preview
  */
 export function beforeDeletes(
     run: Run,
-    { waits, recorded }: Drains,
+    changes: Changes,
     after: Resources[],
+    check: (previous: PreviousCluster) => Promise<void>,
     last: (previous: PreviousCluster) => Promise<void>,
 ): Promise<void> {
     const resources = run.work.start(Promise.all(after));
     return run.afterChecks(async ({ previous }) => {
-        const drains = await recorded;
+        const { end } = await changes.recorded;
+        await run.planned.mayBegin;
         if (!run.work.mayConnect) {
-            return drains.end(true);
+            return end(true);
         }
         const hasSucceeded = await run.work.mayFollow((await resources).flat());
-        await waits.finished();
-        await drains.end(hasSucceeded);
+        await changes.waits.finished();
+        if (hasSucceeded) {
+            requireNoFailure();
+            await clearDrains(run, changes);
+            await check(previous);
+        }
+        await end(hasSucceeded);
         requireNoFailure();
         return hasSucceeded ? last(previous) : refuseLeaving(leavingHosts(run.plan, previous).map(({ name }) => name));
     });

@@ -6,12 +6,12 @@ import { isDue } from "./maintenanceProgress";
 
 /** Finds the nodes that stay, and that this run drains. */
 export function dueRollouts(plan: ClusterPlan, previous: PreviousCluster): DueRollouts {
-    const { reports, drains } = previous;
+    const { reports, changes } = previous;
     const { kubernetesVersion: version, masters, workers, maintenance } = plan;
     const rollout = (name: string, due: { name: string }[]): DueRollouts["upgrade"] => ({
         name,
         nodes: due.map((host) => host.name),
-        isActive: due.length > 0 || drains.ended !== drains.attempt,
+        isActive: due.length > 0 || changes.ended !== changes.attempt,
     });
     const unpatched = maintenance
         ? maintenanceOrder(plan).flatMap((group) =>

@@ -27,7 +27,7 @@ export function updateMasters(
             initialized,
             // The engine writes the whole state for each resource that gets a new master as a dependency.
             [...after, ...(earlier.length > 0 ? earlier : staged.all)],
-            reversedUpgrade(staged.on(master)),
+            { by: staged.on(master), files: reversedUpgrade },
         ),
     );
 }

@@ -5,7 +5,7 @@ import type { Removal } from "../../workloads/workloadWatch";
 import { addedNodes, leavingNodes, type PreviousCluster, type PreviousHost } from "../previousCluster";
 import type { Run } from "../run";
 import { batchSize } from "../upgradeOrder";
-import type { Drains } from "./drains";
+import type { Changes } from "./changes";
 import type { LocalVolume } from "./localVolumes";
 
 /**
@@ -17,7 +17,7 @@ import type { LocalVolume } from "./localVolumes";
 export async function drainLeavingNodes(
     run: Run,
     previous: PreviousCluster,
-    { waits, recorded }: Drains,
+    { waits, recorded }: Changes,
     volumes: LocalVolume[],
 ): Promise<void> {
     const { plan, anyMaster, cluster } = run;

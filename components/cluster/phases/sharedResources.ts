@@ -42,6 +42,7 @@ export function createSharedResources(run: Run, waits: RolloutWaits, allowed: Pr
         isRecovered: recovery !== undefined,
         wholeCluster: firstMaster.id,
         inspected: adoption?.inspected,
+        planned: run.planned,
         waits,
         pki,
         kubeconfig,

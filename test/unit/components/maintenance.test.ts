@@ -5,13 +5,13 @@ import { maintenanceInWords } from "../../../components/cluster/phases/maintenan
 import { maintenanceOrder } from "../../../components/cluster/phases/maintenanceOrder";
 import { latestRound, type Progress } from "../../../components/cluster/phases/maintenanceProgress";
 import { clusterType } from "../../../components/pulumi/clusterTypes";
+import { revealed } from "../../../components/pulumi/markedSecrets";
 import { nameInUrn } from "../../../components/pulumi/nameInUrn";
 import { masterType } from "../../../components/pulumi/nodeTypes";
 import { hostStepType } from "../../../components/pulumi/pluginTypes";
 import { planCluster } from "../../../config/clusterPlan";
 import type { ClusterConfig } from "../../../config/schema/cluster";
 import { maintenance } from "../../../config/schema/maintenance";
-import { revealed } from "../../../package/secrets";
 import { hostKey, smallCluster } from "../../support/configs/examples";
 import { type Registered, register } from "../../support/engine/register";
 

@@ -1,7 +1,7 @@
 import { strict as assert } from "node:assert";
 import type { RecoveredFacts, RecoveredValues } from "../../../components/pki/recovered";
+import { revealed } from "../../../components/pulumi/markedSecrets";
 import type { ClusterConfig } from "../../../config/schema/cluster";
-import { revealed } from "../../../package/secrets";
 import { externalCa, hostKey, pairCluster, smallCluster } from "../../support/configs/examples";
 import { type Registered, register, registered } from "../../support/engine/register";
 import { testCa } from "../../support/pki/testCa";

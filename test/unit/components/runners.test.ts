@@ -1,9 +1,9 @@
 import { strict as assert } from "node:assert";
 import { execFileSync } from "node:child_process";
 import { commandRunnerWarnings } from "../../../components/cluster/runnerChoice";
+import { revealed } from "../../../components/pulumi/markedSecrets";
 import { commandType, hostStepType } from "../../../components/pulumi/pluginTypes";
 import { planCluster } from "../../../config/clusterPlan";
-import { revealed } from "../../../package/secrets";
 import { hostKey, smallCluster } from "../../support/configs/examples";
 import { register } from "../../support/engine/register";
 

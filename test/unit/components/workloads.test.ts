@@ -9,7 +9,6 @@ import {
     podsToMoveFirst,
     shortfalls,
 } from "../../../components/workloads/readiness";
-import { waitUntilReady } from "../../../components/workloads/readyNodes";
 import { WorkloadWatch } from "../../../components/workloads/workloadWatch";
 import { planCluster } from "../../../config/clusterPlan";
 import { smallCluster } from "../../support/configs/examples";
@@ -186,29 +185,6 @@ describe("what drains leave on nodes", () => {
         const patchNodes = () => Promise.reject(new Error("denied"));
         const watch = new WorkloadWatch({ ...masterWith({ nodes }), patchNodes }, {});
         return assert.rejects(watch.clearDrains(staying), /own, drained, recorded may still be cordoned.*denied/);
-    });
-});
-
-describe("a new node that is not Ready", () => {
-    it("is named with what kubelet, its pods and their DaemonSets say", async () => {
-        const master = masterWith({
-            nodes: [{ name: "w1", ready: "False", message: "no network" }],
-            pods: [agent({ ready: "False", initWaiting: "ImagePullBackOff" })],
-            events: [{ name: "net", message: "refused" }],
-        });
-        assert.match(
-            (await waitUntilReady(master, ["w1"], 0)).description,
-            /w1: no network\nPod a\/p: ImagePullBackOff\nDaemonSet net: refused/,
-        );
-    });
-
-    it("can be one that has no Node", async () => {
-        const master = masterWith({ nodes: [{ name: "w1", ready: "True" }], pods: [], events: [] });
-        assert.match(
-            (await waitUntilReady(master, ["w1", "w2"], 0)).description,
-            /for w2 to become Ready.\nw2: .* has no Node/,
-        );
-        assert.equal(await waitUntilReady(master, ["w1"], 0), undefined);
     });
 });
 

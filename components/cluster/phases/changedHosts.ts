@@ -1,0 +1,71 @@
+import { nextRecord } from "../../machines/machineRecord";
+import { revealed } from "../../pulumi/markedSecrets";
+import { kindOf, stepResource } from "../../pulumi/resourceNames";
+import { steps, storedArguments } from "../../pulumi/steps";
+import type { Connection, ConnectionArgs } from "../../ssh/connection";
+import type { DueStep } from "../../ssh/plannedSteps";
+import type { DueRollouts } from "../../workloads/rolloutWaits";
+import { addedNodes } from "../previousCluster";
+import type { CheckedState, Run } from "../run";
+
+/** A host on which the run has something to do. */
+export interface ChangedHost {
+    name: string;
+    /** Those that are created or updated. A host without any has only deletes. */
+    steps: DueStep[];
+    /** That of its first step. */
+    connection: DueStep["connection"] | ConnectionArgs;
+}
+
+export async function changedHosts(run: Run, checked: CheckedState): Promise<ChangedHost[]> {
+    const hosts = new Map<string, ChangedHost>();
+    for (const step of await run.planned.due(new Map(checked.previous.steps.map((one) => [one.name, one])))) {
+        const host = hosts.get(step.host) ?? { name: step.host, steps: [], connection: step.connection };
+        hosts.set(step.host, { ...host, steps: [...host.steps, step] });
+    }
+    return [...hosts.values(), ...withDeletes(run, checked).filter(({ name }) => !hosts.has(name))];
+}
+
+/** The hosts that leave, and those that lose a step such as `drain`. No delete connects to a lost one. */
+function withDeletes(run: Run, { previous }: CheckedState): ChangedHost[] {
+    const { plan, inputs } = run;
+    const registered = new Set(run.namesSoFar());
+    const deleted = previous.steps.filter(
+        ({ name, outputs }) => outputs.delete && !registered.has(`${inputs.name}-${name}`),
+    );
+    const lost = new Set([...plan.lost, ...plan.lostLoadBalancers].map(({ name }) => name));
+    return [...previous.hosts.keys()].flatMap((name) => {
+        const step = deleted.find((one) => one.name.startsWith(`${name}-`) && kindOf(one.name, name));
+        const connection = revealed(step?.outputs.connection) as Connection | undefined;
+        return connection && !lost.has(name) ? [{ name, steps: [], connection }] : [];
+    });
+}
+
+/**
+ * The hosts that join, restart or are drained in this run, and the lost ones that it removes: the user may take that back. Other
+ * steps, such as those that bring new scripts, leave a host as well or as ill as it was.
+ */
+export function hostsThatMustWork(
+    { plan }: Run,
+    { previous, machines }: CheckedState,
+    changed: ChangedHost[],
+    rollouts: DueRollouts,
+): string[] {
+    const due = changed.flatMap((host) => host.steps);
+    const hasOtherSettings = ({ step, update, formerUpdate }: DueStep): boolean =>
+        step === "node" && `${storedArguments(step, update)}` !== `${storedArguments(step, formerUpdate)}`;
+    const isNew = ({ step, formerUpdate }: DueStep): boolean =>
+        Boolean(steps[step].joins) || (step === "back-ends" && !formerUpdate);
+    const saved = new Set(previous.steps.map(({ name }) => name));
+    const rebuilt = machines.filter((machine) => {
+        const { rebuilds } = nextRecord(machine);
+        return machine.role === "worker" && rebuilds > 0 && !saved.has(stepResource(machine.name, "rejoin", rebuilds));
+    });
+    const removed = plan.lost.filter(({ name }) => previous.joined.has(name));
+    return [
+        ...due.filter((step) => isNew(step) || hasOtherSettings(step)).map(({ host }) => host),
+        ...[...rebuilt, ...removed].map(({ name }) => name),
+        ...addedNodes(plan, previous),
+        ...Object.values(rollouts).flatMap(({ nodes }) => nodes),
+    ];
+}

@@ -1,0 +1,101 @@
+import * as pulumi from "@pulumi/pulumi";
+import { formerChangeRecord } from "../../pulumi/earlierStates";
+import { unknownText } from "../../ssh/projectFiles";
+import type { NodeObject } from "../../workloads/objects";
+import { parseRecord } from "../../workloads/readiness";
+import { type DueRollouts, RolloutWaits } from "../../workloads/rolloutWaits";
+import { WorkloadWatch } from "../../workloads/workloadWatch";
+import { type ChangeRecord, leavingNodes } from "../previousCluster";
+import type { CheckedState, Run } from "../run";
+import { type ChangedHost, changedHosts, hostsThatMustWork } from "./changedHosts";
+import { dueRollouts } from "./dueRollouts";
+
+/** What this run changes on hosts, and what it continues. */
+export interface Changes {
+    /** Holds each node's turn back until the workloads of the node before it run again. */
+    waits: RolloutWaits;
+    recorded: Promise<RecordedChanges>;
+}
+
+export interface RecordedChanges {
+    hosts: ChangedHost[];
+    /** Names of the hosts that must work in the end, with those of an unfinished run. */
+    mustWork: string[];
+    /** Whether the last run that changed a host did not get to its end. */
+    isUnfinished: boolean;
+    attempt: number;
+    /** Undefined if the engine has not saved a new record. There is no change, or the run has `--target`, or is a refresh. */
+    rollouts?: DueRollouts;
+    /** Saves whether the next run has to look at the hosts again. */
+    end(isComplete: boolean): Promise<void>;
+}
+
+/** Finds the hosts that this run changes, and saves them in the state. The next run completes the change, or takes it back. */
+export function recordChanges(run: Run): Changes {
+    const watch = new WorkloadWatch(run.anyMaster, run.plan.drain, run.cluster);
+    const recorded = run.afterChecks((checked) => record(run, checked));
+    // The cluster's outputs report a failure.
+    const due = recorded.then(({ rollouts }) => rollouts).catch(() => undefined);
+    return { waits: new RolloutWaits(run.work, watch, due), recorded };
+}
+
+async function record(run: Run, checked: CheckedState): Promise<RecordedChanges> {
+    const { plan, work } = run;
+    const { previous } = checked;
+    const { ended, ...last } = previous.changes;
+    const hosts = await changedHosts(run, checked);
+    const rollouts = dueRollouts(plan, previous);
+    const leaving = leavingNodes(plan, previous).map(({ name }) => name);
+    // A removal drains after the end is saved. So it counts as unfinished when its nodes are back in the configuration.
+    const isUnfinished = ended !== last.attempt || stayingNodes(run).some(({ name }) => last.leaving.includes(name));
+    const inherited = ended === last.attempt ? [] : last.hosts;
+    const mustWork = [...new Set([...inherited, ...hostsThatMustWork(run, checked, hosts, rollouts)])].sort();
+    const isNew = isUnfinished || hosts.length > 0 || leaving.length > 0;
+    const attempt = last.attempt + Number(isNew);
+    const changes = { hosts, mustWork: isNew ? mustWork : [], isUnfinished, attempt };
+    if (attempt === 0) {
+        return { ...changes, end: async () => {} };
+    }
+    const save = (suffix: string, value: unknown): pulumi.Stash => {
+        // A saved plan must allow what the run finds: it knows more inputs than its preview.
+        const input = isNew && pulumi.runtime.isDryRun() ? unknownText : value;
+        const aliases = [{ name: `${run.inputs.name}-${formerChangeRecord}${suffix}` }];
+        return new pulumi.Stash(`${run.inputs.name}-changes${suffix}`, { input }, { parent: run.cluster, aliases });
+    };
+    const next: ChangeRecord = { attempt, leaving: leaving.sort(), hosts: mustWork };
+    const saved = save("", isNew ? next : last);
+    const isSaved = isNew && (await work.saved<ChangeRecord>(saved))?.attempt === attempt;
+    return {
+        ...changes,
+        rollouts: isSaved ? rollouts : undefined,
+        end: async (isComplete) =>
+            void (await work.saved(save("-ended", isComplete && (isSaved || !work.mayConnect) ? attempt : ended))),
+    };
+}
+
+/** Uncordons the nodes whose drain an unfinished run has begun, unless this one continues it. */
+export async function takeBackDrains(run: Run, { waits, recorded }: Changes): Promise<void> {
+    const { previous } = await run.checked;
+    const rollouts = Object.values(dueRollouts(run.plan, previous));
+    const isContinued = (node: NodeObject): boolean =>
+        rollouts.some((due) => due.nodes.includes(node.name) && parseRecord(node.record, due.name));
+    if ((await recorded).isUnfinished && previous.isInitialized && run.work.mayConnect) {
+        const open = stayingNodes(run).filter(({ drained }) => !drained);
+        await waits.watch.uncordon(
+            open.map(({ name }) => name),
+            isContinued,
+        );
+    }
+}
+
+/** After all steps: removes the cordons and the annotations that an unfinished run has left. */
+export async function clearDrains(run: Run, { waits, recorded }: Changes): Promise<void> {
+    const { isUnfinished, rollouts } = await recorded;
+    if (isUnfinished && rollouts) {
+        await waits.watch.clearDrains(stayingNodes(run));
+    }
+}
+
+function stayingNodes({ plan }: Run): { name: string; drained: boolean }[] {
+    return [...plan.masters, ...plan.workers];
+}

@@ -1,0 +1,94 @@
+import * as pulumi from "@pulumi/pulumi";
+import { commandLine } from "../../../config/commandLine";
+import { sshEndpoints } from "../../../config/ssh/sshEndpoint";
+import { masked } from "../../../config/validation/secrets";
+import { isBooting } from "../../machines/machineRecord";
+import { resolved } from "../../pulumi/resolved";
+import type { Connection } from "../../ssh/connection";
+import { type Failure, failedAtInWords, mayBeLost } from "../../ssh/failure";
+import { reachHosts } from "../../ssh/reachHosts";
+import type { CheckedState, Run } from "../run";
+import { someNames } from "../someNames";
+import type { ChangedHost } from "./changedHosts";
+import type { Changes } from "./changes";
+
+/** Logs in to all hosts that the run is going to change or remove. @throws RunError if one cannot be reached */
+export function lookFirst(run: Run, { recorded }: Changes): Promise<void> {
+    return run.afterChecks(async (checked) => {
+        const { hosts, rollouts, attempt, isUnfinished, end } = await recorded;
+        // With --target, only the engine knows which hosts it changes.
+        if (!run.work.mayConnect || !rollouts) {
+            return;
+        }
+        const failures = await reachHosts(await connectionsOf(hosts, run, checked), announcer(run));
+        const silent = hosts.filter(({ name }) => failures.has(name));
+        const isLeftOut = await Promise.all(silent.map((host) => isExcluded(host, attempt, run)));
+        const needed = silent.filter((_, index) => !isLeftOut[index]).map(({ name }) => name);
+        if (needed.length > 0) {
+            await end(!isUnfinished);
+            const lines = needed.map((name) => inWords(name, failures.get(name) as Failure, run, checked));
+            throw new pulumi.RunError(
+                masked(
+                    [`No host was changed, because this run cannot reach ${someNames(needed)}.`, ...lines].join("\n"),
+                ),
+            );
+        }
+    });
+}
+
+/** A new or changed machine of this program is awaited before its first step, and so is its load balancer. */
+async function connectionsOf(
+    hosts: ChangedHost[],
+    { plan }: Run,
+    { machines }: CheckedState,
+): Promise<Map<string, Connection>> {
+    const booting = new Set(machines.filter(isBooting).map(({ name }) => name));
+    const machineOf = new Map(plan.loadBalancers.map(({ name, master }) => [name, master]));
+    const running = hosts.filter(({ name }) => !booting.has(machineOf.get(name) ?? name));
+    const entries = running.map(
+        async ({ name, connection }) => [name, (await resolved(connection)) as Connection] as const,
+    );
+    return new Map(await Promise.all(entries));
+}
+
+function announcer({ cluster }: Run): (names: string[]) => void {
+    let shown = "";
+    return (names) => {
+        const words = `waits up to 4 minutes for ${someNames(names.sort())} to accept a login, before it changes anything`;
+        if (words !== shown) {
+            pulumi.log.info(words, cluster, undefined, true);
+        }
+        shown = words;
+    };
+}
+
+/** The engine shows a program its option --exclude only by skipping a resource. The next run deletes this one. */
+async function isExcluded(
+    { name, steps }: ChangedHost,
+    attempt: number,
+    { inputs, work, cluster }: Run,
+): Promise<boolean> {
+    const parent = steps.find((step) => step.name.startsWith(`${name}-`))?.parent ?? cluster;
+    const probe = new pulumi.Stash(`${inputs.name}-${name}-unreachable`, { input: attempt }, { parent });
+    return (await work.saved(probe)) !== attempt;
+}
+
+function inWords(name: string, { failed, failedAt }: Failure, { plan }: Run, { previous }: CheckedState): string {
+    const stays = sshEndpoints(plan).has(name);
+    const ways = mayBeLost(failedAt)
+        ? waysOut(stays, previous.hosts.has(name))
+        : stays
+          ? `correct its login; '${commandLine("check", name)}' tries it. Then run 'pulumi up' again`
+          : "a host leaves with the login of the last run. Put its entry back, run 'pulumi up' with the login that works, then remove the entry";
+    return `${name} ${failedAtInWords(failedAt)}: ${failed}\n  what to do: ${ways}`;
+}
+
+function waysOut(stays: boolean, isSetUp: boolean): string {
+    if (!isSetUp) {
+        return "switch it on, correct its 'host' and its host key, or remove its entry. Then run 'pulumi up' again";
+    }
+    const lost = stays
+        ? "set 'lost: true' on it"
+        : "put its entry back with 'lost: true', and delete it after that run";
+    return `switch it on${stays ? "" : ", so that it can leave"}. If it will not come back, was reinstalled or has another address, ${lost}. Then run 'pulumi up' again`;
+}

@@ -1,0 +1,54 @@
+import type { Connection } from "./connection";
+import type { FailedAt, Failure } from "./failure";
+import { HostRunner, NotReached } from "./hostRunner";
+import { UnusableKey } from "./loginKey";
+import { hostsAtOnce } from "./runOnHosts";
+
+/**
+ * Logs in to these hosts at once, as patiently as a step. Returns those that cannot be reached, by name.
+ *
+ * A `remote.Command` has another SSH client, which can use some keys that this one cannot. So it is no failure if all hosts refuse
+ * the login. If they refuse that client too, no step can change anything.
+ * @param waitsFor gets the names of the hosts that have not answered yet
+ */
+export async function reachHosts(
+    hosts: Map<string, Connection>,
+    waitsFor: (names: string[]) => void,
+): Promise<Map<string, Failure>> {
+    const runner = new HostRunner();
+    const failures = new Map<string, Failure>();
+    const late = new Map<string, FailedAt>();
+    let hasLogin = false;
+    const allRefuse = (): boolean =>
+        !hasLogin && late.size >= Math.min(hosts.size, hostsAtOnce) && [...late.values()].every(isOfLogin);
+    const reach = async (name: string, to: Connection): Promise<void> => {
+        const retries = (_: string, failedAt: FailedAt): void => {
+            late.set(name, failedAt);
+            if (allRefuse()) {
+                runner.cancelWaiting();
+            } else {
+                waitsFor([...late.keys()]);
+            }
+        };
+        const reached = (): void => {
+            hasLogin = true;
+            late.delete(name);
+        };
+        await runner.run(to, "true", "", { retries, reached }).catch((error: Error) => {
+            if (error instanceof NotReached && !(error.cause instanceof UnusableKey)) {
+                failures.set(name, { failed: error.message, failedAt: error.failedAt });
+            }
+        });
+    };
+    const waiting = hosts.entries();
+    const work = async (): Promise<void> => {
+        for (const [name, to] of waiting) {
+            await reach(name, to);
+        }
+    };
+    await Promise.all(Array.from({ length: hostsAtOnce }, work));
+    await runner.close();
+    return allRefuse() ? new Map() : failures;
+}
+
+const isOfLogin = (failedAt: FailedAt): boolean => failedAt === "login" || failedAt === "bastion";

@@ -1,0 +1,59 @@
+import { strict as assert } from "node:assert";
+import { appendFileSync } from "node:fs";
+import { join } from "node:path";
+import { StandInCluster } from "../support/engine/standInCluster";
+import { freePort } from "../support/port";
+
+/** Each step tries twice, and so does the program. */
+const impatient = `
+const { SshAccess } = require("./node_modules/kubeadm-ha/dist/npm/components/ssh/sshAccess");
+const { connection } = SshAccess.prototype;
+SshAccess.prototype.connection = function (name) { return { ...connection.call(this, name), dialErrorLimit: 1 }; };
+`;
+
+for (const runner of ["command", "plugin"] as const) {
+    describe(`a run with a worker that does not answer (runner: ${runner})`, function () {
+        this.timeout(300_000);
+        this.bail(true);
+
+        const setting = { kubeadm: { kubeletConfiguration: { maxPods: 200 } } };
+        let cluster: StandInCluster;
+        let closed: number;
+        const configure = (changes = {}, ofW2 = {}, names = ["w1", "w2"]) => {
+            const config = cluster.config({ runner, ...changes }, ["m1"], names);
+            const workers = config.workers.map((one) => (one.name === "w2" ? { ...one, ...ofW2 } : one));
+            cluster.configure({ ...config, workers });
+        };
+        const steps = () => ["10", "11", "21", "22"].flatMap((address) => cluster.hosts.stepsOn(`127.0.0.${address}`));
+        const upWithoutSteps = (...options) => {
+            const before = steps();
+            const run = cluster.stack.up(...options);
+            assert.deepEqual(steps(), before);
+            return run;
+        };
+
+        before(async () => {
+            cluster = await StandInCluster.start("look");
+            appendFileSync(join(cluster.stack.folder, "index.js"), impatient);
+            closed = await freePort("127.0.0.22");
+            configure();
+            cluster.stack.upOrThrow();
+        });
+        after(() => cluster?.remove());
+
+        it("changes no host, and names the worker and the ways out", () => {
+            configure(setting, { ssh: { port: closed } });
+            const { status, output } = upWithoutSteps();
+            assert.notEqual(status, 0);
+            assert.match(
+                output,
+                /waits .* for w2 .*No host was changed.*w2 does not answer.*switch it on.*'lost: true'/s,
+            );
+        });
+
+        it("goes on without it if the user excludes it", () => {
+            cluster.stack.upOrThrow("--exclude", "**-w2-**");
+            assert.equal(cluster.hosts.stepsOn("127.0.0.21").at(-1), "maintain");
+        });
+    });
+}
