@@ -1,6 +1,6 @@
 import { strict as assert } from "node:assert";
+import { revealed } from "../../components/pulumi/markedSecrets";
 import { Lab } from "../../lab/lab";
-import { revealed } from "../../package/secrets";
 import { hostKey, pairCluster } from "../support/configs/examples";
 import { type Registered, register } from "../support/engine/register";
 

@@ -54,7 +54,7 @@ export class SimulatedCluster {
     }
 
     runningMembers() {
-        return this.members.filter((name) => this.machineOf(name)?.runs);
+        return this.members.filter((name) => this.machineOf(name)?.runs && !this.machineOf(name).disk.isMemberDamaged);
     }
 
     hasQuorum() {

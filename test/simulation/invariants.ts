@@ -102,6 +102,14 @@ export class RunCheck {
         );
     }
 
+    /** For a run that has failed while a host was off from the start. */
+    afterRefusal(output: string, moments: string[]) {
+        const step = moments.find((moment) => /^\w+: (?!machine)/.test(moment));
+        this.add(
+            output.includes("dial tcp") && `the run needs a host that is off, but begins${step ? ` with ${step}` : ""}`,
+        );
+    }
+
     /** For a run that has ended with 0, while its trouble lasts. @param changed the nodes that it has joined or restarted */
     afterSuccess(objects: Objects, changed: Set<string>) {
         const unready = inUse([...this.file.masters, ...this.file.workers]).filter(
@@ -123,6 +131,9 @@ export class RunCheck {
         for (const { name, drained, taints = [] } of hosts.filter(({ name }) => nodeIn(objects, name))) {
             const node = nodeIn(objects, name);
             const own = node.spec.taints?.filter(({ key }) => !key.includes("kubernetes.io"));
+            const isMarked = (keys) => keys.includes("node-role.kubernetes.io/control-plane");
+            const marks = [Object.keys(node.metadata.labels), node.spec.taints?.map(({ key }) => key) ?? []];
+            compare(`the role of ${name}`, marks.map(isMarked), Array(2).fill(roleOf(name) === "masters"));
             compare(name, isReady(node) ? "Ready" : "NotReady", "Ready");
             compare(name, node.spec.unschedulable ? "cordoned" : "schedulable", drained ? "cordoned" : "schedulable");
             compare(

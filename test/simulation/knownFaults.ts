@@ -14,13 +14,7 @@ const takenBack = { edits: [takeBack] };
 const goesOn = { flags: ["--continue-on-error"] };
 
 /** Faults of the product that are not mended yet. The story of each must still fail. */
-export const openFaults: OpenFault[] = [
-    {
-        title: "a master stays out of the cluster if the run with 'lost: true' fails, and is taken back",
-        story: [{ edits: ["loses m2"], trouble: "Ctrl-C", at: "m1: forget has ended" }, takenBack],
-        pattern: /^the run ends with 0, but the list of (Nodes|etcd members) .*loses m2[^\n]*At "/s,
-    },
-];
+export const openFaults: OpenFault[] = [];
 
 /** Stories that must not fail again, by their fault. */
 export const mendedFaults: Record<string, Story> = {
@@ -59,6 +53,18 @@ export const mendedFaults: Record<string, Story> = {
     ],
     "a rollout drains the last replica without a word if the Node of the other worker is gone": [
         { edits: ["upgrades Kubernetes"], trouble: "the Node vanishes", at: "w2: before the run" },
+        repeated,
+    ],
+    "a master stays out of the cluster if the run with 'lost: true' fails, and is taken back": [
+        { edits: ["loses m2"], trouble: "Ctrl-C", at: "m1: forget has ended" },
+        takenBack,
+    ],
+    "a run changes the masters although a worker is off": [
+        { edits: ["sets maxPods"], trouble: "the host goes off", at: "w2: before the run" },
+        takenBack,
+    ],
+    "no command brings a deleted Node back with its role": [
+        { edits: ["adds the worker w3"], trouble: "somebody deletes the Node", at: "m3: before the run" },
         repeated,
     ],
     "a taint is never set after a run with --target": [

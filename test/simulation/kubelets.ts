@@ -45,7 +45,13 @@ export class Kubelets {
             const documents = parseAllDocuments(disk.files["/etc/kubeadm-ha/join.yaml"]).map((one) => one.toJS());
             const ofRole = disk.role === "master" ? [{ key: masterLabel, effect: "NoSchedule" }] : [];
             await this.cluster.api.call("POST", nodesPath, {
-                metadata: { name: disk.node, labels: { "kubernetes.io/hostname": disk.node } },
+                metadata: {
+                    name: disk.node,
+                    labels: {
+                        "kubernetes.io/hostname": disk.node,
+                        ...(disk.role === "master" && { [masterLabel]: "" }),
+                    },
+                },
                 spec: { taints: documents[0].nodeRegistration?.taints ?? ofRole },
             });
         }
@@ -127,14 +133,23 @@ export class Kubelets {
     private async reportNode(node) {
         const { name } = node.metadata;
         const { runs, disk } = this.cluster.machineOf(name) ?? {};
-        const isUp = Boolean(runs && disk.kubeletRuns && disk.hasNetwork) && name !== this.trouble.notReady;
+        // A master's kubelet reports to its own API server.
+        const reports = runs && disk.kubeletRuns && !disk.isMemberDamaged && name !== this.trouble.notReady;
+        const isUp = Boolean(reports && disk.hasNetwork);
+        const message = reports ? "container runtime network not ready" : "Kubelet stopped posting node status.";
         const status = {
-            conditions: [{ type: "Ready", status: isUp ? "True" : "False" }],
+            conditions: [{ type: "Ready", status: isUp ? "True" : "False", message: isUp ? "" : message }],
             allocatable: { cpu: this.trouble.isFull ? "1m" : "4", pods: disk?.maxPods ?? "110" },
             nodeInfo: { kubeletVersion: disk ? `v${disk.version}` : node.status.nodeInfo.kubeletVersion },
         };
         const digest = ({ conditions, allocatable, nodeInfo }) =>
-            [conditions?.[0].status, allocatable?.cpu, allocatable?.pods, nodeInfo.kubeletVersion].join();
+            [
+                conditions?.[0].status,
+                conditions?.[0].message,
+                allocatable?.cpu,
+                allocatable?.pods,
+                nodeInfo.kubeletVersion,
+            ].join();
         return digest(status) === digest(node.status)
             ? node
             : this.cluster.api.call("PATCH", `${nodesPath}/${name}/status`, { status });

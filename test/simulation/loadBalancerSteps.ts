@@ -31,14 +31,6 @@ export const loadBalancerSteps: Record<string, (step: Step, ...args: string[]) =
         const leaving = hostsIn(disk.roster).filter(
             ({ role, name }) => role !== "lost" && !wanted.some((one) => one.name === name),
         );
-        for (const { name, address } of leaving) {
-            if (!cluster.at(address)?.isOn && (await cluster.node(name))) {
-                throw new StepFailure(
-                    `${name} should leave the cluster, but does not answer`,
-                    "switch it on and run 'pulumi up' again; if it will not come back, put its entry back into the configuration with 'lost: true'",
-                );
-            }
-        }
         const masters = wanted.filter(({ role }) => role === "master");
         const staying = masters.filter(
             ({ name, address }) => disk.backends.includes(address) && cluster.members.includes(name),

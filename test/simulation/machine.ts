@@ -23,6 +23,7 @@ export interface Disk {
     kubeletRuns?: boolean;
     /** A new Node is Ready only after somebody has waited. */
     hasNetwork?: boolean;
+    isMemberDamaged?: boolean;
     isDrained?: boolean;
     isCordonedToLeave?: boolean;
     upgrade?: { to: string; wasCordoned: boolean };

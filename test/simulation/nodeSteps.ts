@@ -264,6 +264,24 @@ export const nodeSteps: Record<string, (step: Step, ...args: string[]) => Promis
         await step.cluster.deleteNode(name);
     },
 
+    async repair(step) {
+        const { cluster, disk, machine } = step;
+        await step.startKubelet();
+        if (step.setting("ETCD_SOURCES", "/run/kubeadm-ha/repair.conf") && !cluster.isReadyMaster(disk.node)) {
+            step.needOtherMembers();
+            removeMember(step, disk.node);
+            await step.moment("has left etcd");
+            cluster.members.push(disk.node);
+            disk.isMemberDamaged = false;
+        }
+        step.needApiServer();
+        if (!(await cluster.node(disk.node))) {
+            await step.world.kubelets.register(machine);
+            await cluster.setCordon(disk.node, disk.isDrained ?? false);
+        }
+        await step.waitUntilReady();
+    },
+
     async patch(step, round) {
         const { cluster, disk, machine } = step;
         const generation = Number(round);

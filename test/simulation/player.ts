@@ -31,8 +31,9 @@ class User {
             }
         }
         for (let tries = 0; this.faults.length === 0 && !this.isDone; tries++) {
-            const { output } = this.runs.at(-1);
-            const advice = tries < 4 ? (adviceIn(output) ?? this.giveUpRefusedEdit()) : undefined;
+            const { output, hasRepaired } = this.runs.at(-1);
+            const repetition: Advice = hasRepaired ? { words: "repeats the run after the repair" } : undefined;
+            const advice = tries < 4 ? (adviceIn(output) ?? repetition ?? this.giveUpRefusedEdit()) : undefined;
             if (advice) {
                 const file = structuredClone(this.file);
                 await this.up({ edits: [advice.words], flags: advice.flags }, advice.edit?.(file) ?? file);

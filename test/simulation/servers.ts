@@ -4,6 +4,7 @@ import { createServer as createHttpServer } from "node:http";
 import { connect, createServer } from "node:net";
 import { text } from "node:stream/consumers";
 import { apiServerPort, virtualIp } from "./controlPlane";
+import { reportOf } from "./hostReports";
 import { loadBalancerSteps } from "./loadBalancerSteps";
 import { simulationUrl } from "./machine";
 import { nodeSteps } from "./nodeSteps";
@@ -55,6 +56,9 @@ export class Servers {
     private async answer(path: string, words: string[], stdin: string) {
         if (path === "/step") {
             return [200, await this.runStep(words, stdin)];
+        }
+        if (path === "/status") {
+            return [200, reportOf(this.world.cluster.at(words[0]), this.world.cluster)];
         }
         if (path.startsWith("/v1/transit/decrypt/")) {
             // Source: gocloud.dev/secrets/hashivault, with which the engine decrypts the key of the stack's secrets

@@ -5,6 +5,7 @@ import { stringify } from "yaml";
 import { installed, usePackage } from "../support/engine/projects";
 import { TestStack } from "../support/engine/stack";
 import { configMapsPath, SimulatedCluster } from "./cluster";
+import { damage, followStatus } from "./damage";
 import { hostsOf, roles, type StackFile, savedFile } from "./edits";
 import { RunCheck } from "./invariants";
 import { Kubelets } from "./kubelets";
@@ -30,6 +31,7 @@ export class Simulation {
         beforeLoss: (machine, what) => this.current.beforeLoss(machine, what),
     });
     private saved;
+    private isDamaged = false;
 
     /** Creates the cluster with which each story begins. @param commit default: the present code */
     async start(commit?: string) {
@@ -83,6 +85,9 @@ export class Simulation {
         const { hasSucceeded, output } = await this.previewAndUp(file, run.flags ?? []);
         await Promise.all(this.servers.open);
         await current.look();
+        if (run.trouble === "the host goes off" && run.at.endsWith(beforeTheRun) && !hasSucceeded) {
+            check.afterRefusal(output, [...current.moments]);
+        }
 
         // With --continue-on-error, Pulumi 3.279 ends with 0 after Ctrl-C among the deletes.
         const isInterrupted = run.trouble === "Ctrl-C" && current.hasTroubleBegun;
@@ -92,15 +97,30 @@ export class Simulation {
         }
         await kubelets.endTrouble();
         await this.switchMachines(file);
+        const moments = [...current.moments].sort();
+        current.isOver = true;
+        this.isDamaged ||= current.hasTroubleBegun && run.trouble in damage;
+        await kubelets.settle();
+        const isAdvised = !hasSucceeded && output.includes("kubeadm-ha repair");
+        const repairs = this.isDamaged || isAdvised ? await followStatus(this.stack) : "";
         const objects = await kubelets.settle();
         if (isComplete) {
             check.compareWithFile(objects, await cluster.list(configMapsPath));
             check.nextPreview(await current.pulumi("preview", "--expect-no-changes"));
         }
-        const moments = [...current.moments].sort();
         const hasTroubleMissed = Boolean(run.trouble) && !current.hasTroubleBegun;
         const history = current.history.states;
-        return { hasSucceeded, isComplete, output, moments, hasTroubleMissed, history, faults: check.result(output) };
+        const faults = check.result(output + repairs);
+        return {
+            hasSucceeded,
+            isComplete,
+            output: output + repairs,
+            hasRepaired: repairs !== "",
+            moments,
+            hasTroubleMissed,
+            history,
+            faults,
+        };
     }
 
     /** A preview costs as much as the run. Only the guard of the disks needs it. */
@@ -140,6 +160,7 @@ export class Simulation {
         copy(this.path("saved-disks"), this.path("disks"));
         const { machines, members, maxPods } = structuredClone(this.saved);
         Object.assign(cluster, { members, maxPods });
+        this.isDamaged = false;
         await Promise.all(machines.map((machine) => cluster.addMachine(...machine).switchOn()));
         await this.kubelets.startOver();
     }

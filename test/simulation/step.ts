@@ -129,7 +129,7 @@ export class Step {
     /** refuse_while_others_are_ill, and refuse_dead_member */
     needOtherMembers() {
         const dead = this.cluster.members.find(
-            (name) => name !== this.disk.node && !this.cluster.machineOf(name)?.runs,
+            (name) => name !== this.disk.node && !this.cluster.runningMembers().includes(name),
         );
         if (dead) {
             throw new StepFailure(`the etcd member of ${dead} does not answer`, "start it, then run 'pulumi up' again");

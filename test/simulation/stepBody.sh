@@ -4,6 +4,10 @@
 sync() { :; }
 chattr() { :; }
 
+if [[ $0 == */status/status.sh ]]; then
+  eval "$(curl --silent --show-error --header "Words: $ADDRESS" "$SIMULATION/status")"
+  exit 0
+fi
 [[ $0 == */steps/*.sh ]] || return 0
 set -euo pipefail
 . "$STEP_LIB/core/hold.sh"

@@ -8,7 +8,7 @@ import { edits, savedFile, takeBack } from "./edits";
 export interface Run {
     /** Keys of `edits`, or `takeBack`. Without any, the user repeats the run. */
     edits: string[];
-    /** A key of `troubles`. It begins at the moment `at`, and ends with the run. */
+    /** A key of `troubles`. It begins at the moment `at`, and ends with the run, or with a repair. */
     trouble?: string;
     at?: string;
     flags?: string[];
@@ -21,6 +21,7 @@ export const beforeTheRun = "before the run";
 
 const ofHost = /^\w+: (?!machine)/;
 const ofNode = /^[mw]\d: (?!machine)/;
+const ofSavedNode = /^(m[123]|w[12]): (?!machine)/;
 const withinRun = new RegExp(`^(?!.*${beforeTheRun})`);
 
 /** Each with the moments at which it can begin. */
@@ -32,6 +33,10 @@ export const troubles = {
     "the Node stays NotReady": ofNode,
     "the Node vanishes": ofNode,
     "no further pod fits": /^w1: before/,
+    // The ones of damage.ts.
+    "somebody deletes the Node": ofSavedNode,
+    "somebody stops kubelet, and strips the Node": ofSavedNode,
+    "etcd's data is damaged": /^m[123]: (?!machine)/,
 };
 
 /** For each edit, the moments of its run and of the run that takes it back. The option --record writes this file. */

@@ -5,6 +5,7 @@ import { endOrphans } from "../../cli/stack/orphans";
 import type { TestStack } from "../support/engine/stack";
 import type { SimulatedCluster } from "./cluster";
 import { until } from "./controlPlane";
+import { damage } from "./damage";
 import { History } from "./history";
 import type { RunCheck } from "./invariants";
 import type { Kubelets } from "./kubelets";
@@ -22,6 +23,8 @@ export class TroubledRun {
     readonly changed = new Set<string>();
     readonly history = new History();
     hasTroubleBegun = false;
+    /** Afterwards, only a repair has moments. */
+    isOver = false;
     private isPreview = false;
     private engine: ChildProcess;
     private output: string;
@@ -76,7 +79,7 @@ export class TroubledRun {
             this.changed.add(host);
         }
         await this.look();
-        if (name === this.run.at) {
+        if (name === this.run.at && !this.isOver) {
             await this.beginTrouble();
         }
     }
@@ -142,7 +145,7 @@ export class TroubledRun {
             "no further pod fits": () => Object.assign(kubelets.trouble, { isFull: true }),
         };
         await this.inTurn(async () => {
-            await effects[run.trouble]();
+            await (effects[run.trouble]?.() ?? (node?.disk.node && damage[run.trouble]?.(node, this.cluster)));
             await this.observe({ isUsersDoing: true });
         });
         if (run.trouble === "Ctrl-C") {

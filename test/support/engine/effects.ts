@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from "node:util";
 import { filesIn } from "../../../components/hostFiles/delivery";
+import { revealed } from "../../../components/pulumi/markedSecrets";
 import { hostStepType } from "../../../components/pulumi/pluginTypes";
 import { resolved } from "../../../components/pulumi/resolved";
 import type { ClusterConfig } from "../../../config/schema/cluster";
-import { revealed } from "../../../package/secrets";
 import { type Registered, register, registeredClusters } from "./register";
 
 /** What a configuration makes the engine and the hosts do, by the name of the resource. */
