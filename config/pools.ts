@@ -11,12 +11,12 @@ const poolPatch = "kubeletconfiguration%pool+merge.yaml";
 /** Source: kubeadm, app/constants, ControlPlaneTaint */
 const ofMasters: Taint[] = [{ key: "node-role.kubernetes.io/control-plane", effect: "NoSchedule" }];
 
-/** Returns a worker with the labels, taints and kubelet settings of its pool. */
+/** Returns a worker with the settings of its pool. */
 export function withPool(config: CompleteClusterConfig, worker: NodeConfig): NodeConfig {
     if (!worker.pool) {
         return worker;
     }
-    const { labels, kubeletConfiguration = {}, kubeletExtraArgs } = poolOf(config, worker);
+    const { labels, paused, kubeletConfiguration = {}, kubeletExtraArgs } = poolOf(config, worker);
     const patch = writeYaml(withBooleanWords(kubeletConfiguration, kubeletFields, unquoted), { lineWidth: 0 });
     const kubeadm = {
         ...(kubeletExtraArgs && { nodeRegistration: { kubeletExtraArgs } }),
@@ -24,10 +24,20 @@ export function withPool(config: CompleteClusterConfig, worker: NodeConfig): Nod
     };
     return {
         ...worker,
+        ...(paused && { paused: worker.paused ?? paused }),
         labels: { ...labels, ...worker.labels },
         taints: taintsOf(config, worker, "worker"),
         kubeadm: merge(kubeadm, worker.kubeadm) as NodeConfig["kubeadm"],
     };
+}
+
+/** The workers that a run may change. */
+export function activeWorkers({ workers }: { workers: NodeConfig[] }): NodeConfig[] {
+    return workers.filter(({ paused }) => !paused);
+}
+
+export function pausedWorkers({ workers }: { workers: NodeConfig[] }): NodeConfig[] {
+    return workers.filter(({ paused }) => paused);
 }
 
 /** The taints that a node joins with. */

@@ -36,20 +36,21 @@ const pending = new Map<string, Inputs>();
 
 /** Operations of the resource HostStep (components/ssh/hostStep.ts). */
 export const hostStep: Operations = {
-    async check(urn: string, _: unknown, inputs: Inputs) {
+    async check(urn: string, former: Checked, inputs: Inputs) {
         pending.set(urn, inputs);
-        return { inputs: checkedOf(inputs) };
+        return { inputs: inputs.kept ? former : checkedOf(inputs) };
     },
 
     async diff(_id: string, urn: string, state: State, checked: Checked) {
         const inputs = pending.get(urn);
         // A refresh compares the state with itself, and there are no inputs.
-        const next = inputs ? stateOf(inputs, checked, state.stdout) : state;
+        const next = inputs && !inputs.kept ? stateOf(inputs, checked, state.stdout) : state;
         if (next.hostKey === unknownValue) {
             next.hostKey = state.hostKey; // a preview without the file with the host keys
         }
         const changes = !isDeepStrictEqual(revealed(state), revealed(next));
-        if (!changes) {
+        // The engine also updates an unchanged resource, if its last update has failed.
+        if (!changes && !inputs?.kept) {
             pending.delete(urn);
         }
         return { changes };
@@ -58,6 +59,11 @@ export const hostStep: Operations = {
     async create(urn: string, checked: Checked) {
         const inputs = taken(urn);
         const id = nameInUrn(urn);
+        if (inputs.kept) {
+            throw new Error(
+                `${id} cannot be replaced while its host is paused. Remove 'paused', or run 'pulumi up' without --replace.`,
+            );
+        }
         const stdout = await runOnHost(urn, inputs.connection, inputs.create, inputs.stdin).catch((error) => {
             throw inputs.deletesFailed ? unfinished(error, id, stateOf(inputs, checked, "")) : error;
         });
@@ -67,6 +73,9 @@ export const hostStep: Operations = {
     /** The state can be that of a `remote.Command`. Its command runs if that or its stdin differs. */
     async update(id: string, urn: string, state: State & Inputs, checked: Checked) {
         const inputs = taken(urn);
+        if (inputs.kept) {
+            return { outs: state };
+        }
         const { connection, update, stdin, once } = inputs;
         const former = state.digest ?? digestOf({ ...state, once });
         const isSameHost = state.hostKey === undefined || state.hostKey === checked.hostKey;

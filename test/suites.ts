@@ -95,6 +95,7 @@ const furtherPieces: Record<string, string[]> = {
     maintenanceWithCommands: ["lab-rootfs-dnf"],
     mistakes: ["bundle@1.36.3"],
     oldVersions: oldReleases.map(({ kubernetes }) => `bundle@${kubernetes}`),
+    paused: [previousBundle],
     rhel: [previousBundle, "lab-rootfs-dnf"],
     newestVersion: [`bundle@${newestRelease.kubernetes}`],
     snapshots: ["versitygw"],

@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { placesOf } from "../../components/hostFiles/places";
-import { askForStatus } from "../../components/hostReport/askForStatus";
-import { type ClusterStatus, networkParts, statusOf } from "../../components/hostReport/clusterStatus";
+import { type ClusterStatus, networkParts } from "../../components/hostReport/clusterStatus";
 import { isPassing } from "../../components/hostReport/finding";
 import { isLacking } from "../../components/hostReport/nodeDifferences";
 import type { NetworkProblem } from "../../components/hostReport/podNetwork";
@@ -14,6 +13,7 @@ import { runStep } from "../hostSteps";
 import { type ClusterHosts, hostsInState } from "../stack/clusterHosts";
 import type { ClusterInState } from "../stack/clusterInState";
 import { onlyCluster, type Stack } from "../stack/stack";
+import { statusWith } from "../stack/statusWith";
 import { repairHosts } from "./hosts";
 import { restoreNode } from "./nodes";
 import { planInWords, planRepairs, type RepairPlan } from "./plan";
@@ -69,10 +69,6 @@ function refuseUnknown(names: string[], { plan }: ClusterHosts): void {
     }
 }
 
-async function statusWith({ name }: Stack, { plan, loginOf }: ClusterHosts): Promise<ClusterStatus> {
-    return statusOf(name, plan, await askForStatus(placesOf(plan), loginOf));
-}
-
 /** Those that `status` asks. An unfinished edit of the stack file does not stand in the way of a repair. */
 function configuredHosts(stack: Stack): ClusterHosts | undefined {
     try {
@@ -94,7 +90,9 @@ async function restoreNodes(
         { login: (name) => loginOf(name) as Login },
     );
     const planned = new Set(repairs.map(({ host }) => host.name));
-    for (const host of status.hosts.filter(({ name, node }) => planned.has(name) && node?.details.some(isLacking))) {
+    for (const host of status.hosts.filter(
+        ({ name, node, paused }) => planned.has(name) && !paused && node?.details.some(isLacking),
+    )) {
         const words = await restoreNode(host, cluster.labels?.[host.name], master).then(
             () => "its Node has its role, labels and taints again",
             ({ message }: Error) => `its Node could not be changed (${message})`,

@@ -18,11 +18,11 @@ export interface RepairPlan {
 /** The others need the load balancers and etcd. */
 const order = ["load-balancer", "etcd", "master", "worker"];
 
-/** @param names default: all hosts, but no etcd member is rebuilt */
+/** @param names default: all hosts that are not paused, but no etcd member is rebuilt */
 export function planRepairs(status: ClusterStatus, names: string[]): RepairPlan {
     const isChosen = (name: string): boolean => names.length === 0 || names.includes(name);
     const repairs = status.hosts
-        .filter(({ name }) => isChosen(name))
+        .filter(({ name, paused }) => (paused ? names.includes(name) : isChosen(name)))
         .flatMap((host): HostRepair[] => {
             const repair = repairOf(host, status);
             return repair ? [{ ...repair, host, mayRebuildMember: repair.mayRebuildMember && names.length > 0 }] : [];

@@ -3,6 +3,7 @@ import type { AppliedConfig } from "../../components/cluster/clusterRecord";
 import { snapshotKeyName } from "../../components/etcd/snapshotStore";
 import { ageKey } from "../../components/hostFiles/ageKey";
 import type { MachineRecord } from "../../components/machines/machineRecord";
+import type { PauseRecord } from "../../components/nodes/pauseRecord";
 import {
     adoptionType,
     clusterType,
@@ -50,6 +51,8 @@ export interface ClusterInState {
     machines?: Record<string, MachineRecord | undefined>;
     /** The patches that give the Nodes their labels, by the name of the node. */
     labels?: Record<string, LabelPatch>;
+    /** What each paused worker lacks, by its name. */
+    lacks?: Record<string, string[]>;
     adopted?: true;
     /** Set if etcd does not run on the masters, also if the user has set it up. */
     hasExternalEtcd?: true;
@@ -113,10 +116,14 @@ export function clustersInState(exported: string): ClusterInState[] {
                 .flatMap((master) => host(master, "host") ?? [])
                 .sort((one, other) => one.name.localeCompare(other.name, "en", { numeric: true }));
             const key = parts.find(({ urn }) => nameInUrn(urn) === snapshotKeyName(cluster))?.outputs?.base64;
-            const machines = machinesOf(cluster, [...parts, ...(members ?? [])], resources);
+            const machines = recordsOf<MachineRecord>("machine", cluster, [...parts, ...(members ?? [])], resources);
+            const pauses = recordsOf<PauseRecord>("paused", cluster, parts, resources);
             const hostKeys = machines.flatMap(([, record]) => Object.entries(record?.hostKeys ?? {}));
             const labels = labelsOf(parts.flatMap((part) => childrenOf(part.urn)));
             return {
+                ...(pauses.length > 0 && {
+                    lacks: Object.fromEntries(pauses.map(([name, record]) => [name, record?.lacks ?? []])),
+                }),
                 ...(labels.length > 0 && { labels: Object.fromEntries(labels) }),
                 ...(hostKeys.length > 0 && {
                     hostKeys: Object.fromEntries(hostKeys),
@@ -164,18 +171,19 @@ interface StepState {
     lastStdin: string;
 }
 
-/** The records of these hosts' machines. */
-function machinesOf(
+/** The records of this kind that these hosts have. */
+function recordsOf<Kept>(
+    kind: Kind,
     cluster: string,
     hosts: Resource[],
     resources: Resource[],
-): [host: string, record?: MachineRecord][] {
+): [host: string, record?: Kept][] {
     const parents = new Set(hosts.map(({ urn }) => urn));
     return resources
-        .filter(({ urn, parent = "" }) => parents.has(parent) && kindOf(nameInUrn(urn), nameInUrn(parent), ["machine"]))
+        .filter(({ urn, parent = "" }) => parents.has(parent) && kindOf(nameInUrn(urn), nameInUrn(parent), [kind]))
         .map(({ parent = "", outputs }) => [
             nameInUrn(parent).slice(cluster.length + 1),
-            revealed(outputs?.input) as MachineRecord | undefined,
+            revealed(outputs?.input) as Kept | undefined,
         ]);
 }
 

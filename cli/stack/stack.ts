@@ -113,6 +113,11 @@ export class Stack {
         return clusters;
     }
 
+    /** What the last run has not given each paused worker, by its name. */
+    lacksOfPaused(): Record<string, string[]> {
+        return this.allClusters().find(({ name }) => name === (this.cluster ?? name))?.lacks ?? {};
+    }
+
     /** Removes what a killed engine has left. */
     clearInterruptedRun(say: (words: string) => void): void {
         clearInterruptedRun(["up", ...this.flags], process.env, process.cwd(), say);

@@ -15,7 +15,8 @@ export const titles = ["host", "", "role", "state", "version", "etcd", "certific
 /** Renders one screen: the cluster, a table of its hosts, then the problems. Healthy workers share one line. */
 export function inWords(status: ClusterStatus, problems: Map<string, Finding[]>): string {
     const { hosts } = status;
-    const isCalm = ({ name, role }: HostStatus) => role === "worker" && worstOf(problems.get(name)) === "green";
+    const isCalm = ({ name, role, paused }: HostStatus) =>
+        role === "worker" && !paused && worstOf(problems.get(name)) === "green";
     const calm = hosts.filter(isCalm);
     const single = calm.length > 1 ? hosts.filter((host) => !isCalm(host)) : hosts;
     const rows = single.map((host) => hostRow(host.name, host, worstOf(problems.get(host.name))));
@@ -59,7 +60,9 @@ export function hostRow(title: string, host: HostStatus, level: string): string[
         title,
         level,
         role.replace("-", " "),
-        loadBalancer?.hasVirtualIp ? `${stateOf(host)}, has the virtual IP address` : stateOf(host),
+        [stateOf(host), loadBalancer?.hasVirtualIp && "has the virtual IP address", host.paused && "paused"]
+            .filter(Boolean)
+            .join(", "),
         node?.version ?? "",
         etcd ? etcdInWords(etcd) : "",
         certificatesEnd ? `until ${dateOf(certificatesEnd)}` : "",

@@ -1,9 +1,8 @@
-import { placesOf } from "../../components/hostFiles/places";
-import { askForStatus } from "../../components/hostReport/askForStatus";
-import { type ClusterStatus, statusOf } from "../../components/hostReport/clusterStatus";
+import type { ClusterStatus } from "../../components/hostReport/clusterStatus";
 import { problemsOf } from "../../components/hostReport/problems";
 import { exitStatusOf, type Finding } from "../findings";
 import type { Stack } from "../stack/stack";
+import { statusWith } from "../stack/statusWith";
 import { inWords } from "./inWords";
 import { pageOf } from "./page";
 import { drawTopology } from "./topology";
@@ -11,8 +10,7 @@ import { drawTopology } from "./topology";
 type Form = Partial<Record<"json" | "html" | "svg", boolean>>;
 
 export async function run(stack: Stack, form: Form): Promise<number> {
-    const { plan, loginOf } = stack.hosts();
-    const status = statusOf(stack.name, plan, await askForStatus(placesOf(plan), loginOf));
+    const status = await statusWith(stack, stack.hosts());
     const problems = problemsOf(status);
     console.log(render(status, problems, form));
     return exitStatusOf(problems);

@@ -45,6 +45,8 @@ function ofUntested({ name, untested }: NodeResult, network?: PodNetwork): Blame
     const or = (words: string, advice: string): Finding =>
         cause ? red(words, cause) : { level: "red", words, advice };
     switch (why) {
+        case "paused":
+            return [[name, { level: "yellow", words: "was not tested: it is paused, and not Ready", advice: "" }]];
         case "not joined":
             return [
                 [

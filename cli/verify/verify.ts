@@ -23,7 +23,7 @@ export interface NodeResult {
     name: string;
     /** Why nothing was tried from this node. */
     untested?: {
-        why: "not joined" | "not configured" | "not ready" | "pod unseen" | "no pod" | "no probe";
+        why: "paused" | "not joined" | "not configured" | "not ready" | "pod unseen" | "no pod" | "no probe";
         detail?: string;
     };
     /** MTU of the interface with the node's address. */
@@ -90,6 +90,10 @@ export class Verifier {
         return answer.facts["pod-network"] === "read" ? podNetworkOf(this.plan, answer, Date.now()) : undefined;
     }
 
+    private isPaused(name: string): boolean {
+        return this.plan.workers.some((worker) => worker.name === name && worker.paused);
+    }
+
     /** A node that has just joined needs a moment. */
     private async whenReady(): Promise<HostAnswer> {
         const { patience, say, signal } = this.options;
@@ -97,7 +101,8 @@ export class Verifier {
         for (let isFirst = true; ; isFirst = false) {
             const answer = await this.look();
             const late = answer.nodes.filter(
-                ({ name, conditions }) => this.results.has(name) && !conditions.includes("Ready"),
+                ({ name, conditions }) =>
+                    this.results.has(name) && !this.isPaused(name) && !conditions.includes("Ready"),
             );
             if (late.length === 0 || Date.now() >= end) {
                 return answer;
@@ -119,7 +124,7 @@ export class Verifier {
             if (!this.results.has(name)) {
                 this.skip(name, "not configured");
             } else if (!node?.conditions.includes("Ready")) {
-                this.skip(name, node ? "not ready" : "not joined");
+                this.skip(name, this.isPaused(name) ? "paused" : node ? "not ready" : "not joined");
             }
         }
         return [...this.results.values()].filter(({ untested }) => !untested).map(({ name }) => name);

@@ -1,5 +1,5 @@
 // Imported from their own modules: the package's index loads more than a hundred modules, in every command.
-import { NodePatch } from "@pulumi/kubernetes/core/v1/nodePatch";
+import { NodePatch, type NodePatchArgs } from "@pulumi/kubernetes/core/v1/nodePatch";
 import type { Release } from "@pulumi/kubernetes/helm/v3/release";
 import { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
@@ -56,6 +56,8 @@ export interface AddonsArgs {
     /** The masters have the configured version, settings and endpoint. */
     reconciled?: pulumi.Resource[];
     nodes: LabelledNode[];
+    /** Workers whose labels stay as they are. Default: none. */
+    paused?: { config: { name: string }; joined: Promise<pulumi.Resource | undefined> }[];
     /** By the name of the node. Default: none. */
     machines?: Map<string, Machine>;
 }
@@ -91,7 +93,7 @@ export class Addons extends pulumi.ComponentResource {
         this.work = args.work ?? new ProgramWork();
         this.podNetwork = this.network();
         this.installListed();
-        this.kept = this.work.start(this.keepUsed());
+        this.kept = this.work.start(Promise.all([this.keepUsed(), this.keepLabels()]).then((all) => all.flat()));
         for (const node of args.nodes) {
             this.labels(node);
         }
@@ -300,6 +302,16 @@ export class Addons extends pulumi.ComponentResource {
         return { parent: this, provider: this.provider, after: [initialized, ...resources], deletedWith: wholeCluster };
     }
 
+    private async keepLabels(): Promise<pulumi.Resource[]> {
+        const kept = (this.args.paused ?? []).map(async ({ config: { name }, joined }) => {
+            const [previous, join] = await Promise.all([this.inState(), joined]);
+            return join && previous.some((one) => one.name === `${name}-labels`)
+                ? [this.patchNode(name, { name }, join, ["metadata"])]
+                : [];
+        });
+        return (await Promise.all(kept)).flat();
+    }
+
     /** Patches the labels and does not replace them, so that labels from others stay. */
     private labels({ name, labels, joined }: LabelledNode): void {
         if (Object.keys(labels).length === 0) {
@@ -311,10 +323,20 @@ export class Addons extends pulumi.ComponentResource {
             "pulumi.com/patchForce": "true",
             ...(count > 0 && { "kubeadm-ha/rebuilds": `${count}` }),
         }));
-        new NodePatch(
+        this.patchNode(name, { name, labels: withSecretsMarked(labels), annotations }, joined);
+    }
+
+    private patchNode(
+        name: string,
+        metadata: NodePatchArgs["metadata"],
+        joined: pulumi.Resource,
+        ignoreChanges?: string[],
+    ): NodePatch {
+        return new NodePatch(
             `${this.name}-${name}-labels`,
-            { metadata: { name, labels: withSecretsMarked(labels), annotations } },
+            { metadata },
             {
+                ignoreChanges,
                 parent: this,
                 provider: this.provider,
                 dependsOn: joined,

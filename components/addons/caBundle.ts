@@ -1,3 +1,4 @@
+import { pausedNodesFile } from "../hostFiles/pausedNodes";
 import type { ClusterStepArgs } from "../nodes/clusterContext";
 
 /** Makes pods and clients trust the CAs that the masters trust now. Runs in each phase of a CA rotation. */
@@ -7,5 +8,6 @@ export function publishCaBundle(args: ClusterStepArgs): void {
     if (generation === 1 && !rotate) {
         return;
     }
-    on.host.register("pki-spread-trust", { files: pki.administratorFiles }, { parent: pki, dependsOn: after });
+    const files = pki.administratorFiles.apply((own) => [...own, ...pausedNodesFile(plan)]);
+    on.host.register("pki-spread-trust", { files }, { parent: pki, dependsOn: after });
 }

@@ -1,15 +1,19 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { addonSettings } from "../hostFiles/kubeadmConfiguration";
+import { pausedNodesFile } from "../hostFiles/pausedNodes";
 import { shortDigest } from "../hostFiles/shortDigest";
 import type { ClusterStepArgs } from "../nodes/clusterContext";
+import { afterWork, allSucceed } from "../pulumi/waiting";
 import type { HostStep } from "../ssh/hostStep";
 
 /**
  * Updates CoreDNS and kube-proxy, which `kubeadm init` installed, to the cluster's version and settings. Runs after all
  * masters and before the first worker. In an adopted cluster only kubeadm's own upgrade changes them.
+ * @param workersPrepared they bring the images of a bundle. As dependencies, they would change this step with each new worker
  */
 export function updateKubeadmAddons(
     { plan, on, after }: ClusterStepArgs,
+    workersPrepared: pulumi.Resource[],
     opts: pulumi.CustomResourceOptions,
 ): HostStep[] {
     if (plan.adopted) {
@@ -17,8 +21,14 @@ export function updateKubeadmAddons(
     }
     const inputs = {
         args: [plan.kubernetesVersion, shortDigest(addonSettings(plan))],
+        files: pausedNodesFile(plan),
         // An adopted cluster gets this step when it becomes managed, and its add-ons may differ then.
         updatesOnCreate: plan.adoption !== undefined,
     };
-    return [on.host.register("kubeadm-addons", inputs, { ...opts, dependsOn: after })];
+    return [
+        on.host.register("kubeadm-addons", inputs, {
+            ...opts,
+            dependsOn: afterWork(allSucceed(workersPrepared), after),
+        }),
+    ];
 }

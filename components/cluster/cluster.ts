@@ -14,7 +14,6 @@ import { byName, keyedByName } from "../nodes/byName";
 import type { ClusterStepArgs } from "../nodes/clusterContext";
 import { JoiningMaster } from "../nodes/joiningMaster";
 import { removeLostNodes, removeRevokedAgain } from "../nodes/lostHost";
-import type { Rollout } from "../nodes/rollout";
 import type { Worker } from "../nodes/worker";
 import type { Ends } from "../pki/certificateWarnings";
 import { lastRecovered } from "../pki/recovered";
@@ -53,13 +52,14 @@ import { checkLocalVolumes } from "./phases/localVolumes";
 import { lookFirst } from "./phases/lookFirst";
 import { patchHosts } from "./phases/maintenanceRound";
 import { joinMasters, stageMasters, updateMasters } from "./phases/masters";
+import { keepPausedWorkers, type PausedWorker } from "./phases/pausedWorkers";
+import { showProgress } from "./phases/progress";
 import { drainLeavingNodes } from "./phases/removal";
 import { createSharedResources, type SharedResources } from "./phases/sharedResources";
 import { snapshotOnNewMaster } from "./phases/snapshot";
 import { changeTaints } from "./phases/taints";
 import { joinWorkers, prepareWorkers, updateWorkers } from "./phases/workers";
 import type { PreviousCluster } from "./previousCluster";
-import { reportProgress } from "./progress";
 import type { Recovery } from "./recovery";
 import { Run } from "./run";
 import { upgradeOrder } from "./upgradeOrder";
@@ -114,25 +114,27 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     const balanced = balancers.setBackEnds(masters, joined.all);
     etcd?.publishEndpoints(masters, joined);
     configureSnapshotStore(run, etcd, joined);
-    const dnsAndProxy = updateKubeadmAddons(onMasterAfter([joined.on(on), ...updated.all]), child);
     publishCaBundle(onMasterAfter([joined.on(on), ...updated.all]));
     encryptAgain(onMasterAfter([...joined.all, ...updated.all]), child);
 
     // Workers are prepared from the start, unless they have a new disk. Update the running ones in batches, while new ones join.
     const workers = prepareWorkers(shared, { forNewDisks: onMasterAfter([granted]) }, child);
+    const prepared = workers.map((worker) => worker.prepared);
+    const dnsAndProxy = updateKubeadmAddons(onMasterAfter([joined.on(on), ...updated.all]), prepared, child);
     const beforeWorkers = [granted, ...balancers.ready, ...updated.all, ...dnsAndProxy];
     updateWorkers(plan, workers, initialized, beforeWorkers);
+    const paused = keepPausedWorkers(run, shared, [initialized, ...beforeWorkers]);
     const allJoined = joinWorkers(workers, [initialized, ...forgotten, ...updated.all, granted]).and(joined);
     upgradeAdoptedContainerd(plan, masters, workers, [...allJoined.all, ...balanced]);
     const tainted = changeTaints(run, run.resourcesSoFar());
-    const addons = installAddons(run, shared, { initialized, granted, updated, allJoined }); // each as soon as it can
+    const addons = installAddons(run, shared, { initialized, granted, updated, allJoined, paused }); // each as soon as it can
 
     // Each of these waits for all steps and add-ons above it.
     const allAbove = (): Steps => [...run.resourcesSoFar(), ...addons.podNetwork, ...addons.listed];
     const hosts = [...masters, ...workers, ...balancers.all, ...(etcd?.members ?? [])];
     patchHosts(run, shared, hosts, allAbove());
     recovery?.record(cluster, allAbove());
-    guardDeletion(onMasterAfter(allAbove()), shared.wholeCluster, child);
+    guardDeletion(onMasterAfter([...allAbove(), ...paused.map(({ kept }) => kept)]), shared.wholeCluster, child);
     const everything = [run.resourcesSoFar(), tainted, addons.objectResources()];
     const check = (previous: PreviousCluster): Promise<void> => checkLast(run, previous, changes);
     const finished = beforeDeletes(run, changes, everything, check, async (previous) => {
@@ -142,8 +144,9 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     });
     // Then Pulumi deletes the steps of the hosts that leave, in the opposite order: so a node leaves before its load balancer.
 
-    const components = { masters, workers, balancers, etcd, addons, hosts };
-    return { run, shared, ...components, updated, joined, allJoined, tainted, finished };
+    void showProgress(run, changes);
+    const components = { masters, workers, paused, balancers, etcd, addons, hosts };
+    return { run, shared, ...components, updated, joined, tainted, finished };
 }
 
 /** What the component's properties and outputs come from. */
@@ -151,11 +154,11 @@ interface ClusterParts extends MasterSteps, LastWork {
     run: Run;
     shared: SharedResources;
     workers: Worker[];
+    paused: PausedWorker[];
     balancers: LoadBalancers;
     etcd?: ExternalEtcd;
     addons: Addons;
     hosts: PreparedHost[];
-    allJoined: Rollout<JoiningMaster | Worker>;
 }
 
 /**
@@ -219,15 +222,15 @@ export class KubeadmCluster extends pulumi.ComponentResource {
             pulumi.log.warn(warning, this);
         }
         const parts = startRun(inputs, this, resources);
-        const { run, shared, masters, workers, balancers, etcd, allJoined } = parts;
+        const { run, shared, masters, workers, paused, balancers, etcd } = parts;
         const { plan, firstMaster } = run;
-        const counted = { prepared: allJoined.map(({ prepared }) => prepared), joined: allJoined.all };
-        reportProgress(this, name, counted, inputs.runner.unreached);
         warnOfNewHosts(parts.hosts, plan, run.checked);
 
         this.firstMaster = firstMaster;
         this.masters = keyedByName(masters);
-        this.workers = keyedByName(workers);
+        // A paused worker has only its component, which is enough for `dependsOn`.
+        const ofPaused = paused.map(({ config, component }) => [config.name, component as Worker]);
+        this.workers = { ...keyedByName(workers), ...Object.fromEntries(ofPaused) };
         this.loadBalancers = keyedByName(balancers.all);
         this.externalEtcd = etcd;
         this.addons = parts.addons;

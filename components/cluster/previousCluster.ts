@@ -1,5 +1,6 @@
 import { unwrapRpcSecret } from "@pulumi/pulumi/runtime/rpc";
 import type { ClusterPlan } from "../../config/clusterPlan";
+import { activeWorkers } from "../../config/pools";
 import type { NodeConfig } from "../../config/schema/cluster";
 import { hostAndPortOf } from "../../config/schema/formats";
 import type { Taint } from "../../config/schema/pool";
@@ -9,6 +10,7 @@ import type { BroughtKeys } from "../hostFiles/encryptionConfiguration";
 import type { Role } from "../hostFiles/hostSettings";
 import { maintainedVersion } from "../hostFiles/maintainCommand";
 import type { MachineRecord } from "../machines/machineRecord";
+import type { Foundations, PauseRecord } from "../nodes/pauseRecord";
 import { addonsType, adoptionType, clusterType, loadBalancerType } from "../pulumi/clusterTypes";
 import { formerChangeRecord } from "../pulumi/earlierStates";
 import type { ResourceOutputs } from "../pulumi/lastOutputs";
@@ -46,6 +48,10 @@ export interface PreviousCluster {
     machines: Map<string, MachineRecord>;
     /** Of the last run that has changed a host, and the number of the last such run that got to its end. */
     changes: ChangeRecord & { ended: number };
+    /** By the name of the worker. */
+    paused: Map<string, PauseRecord>;
+    /** The names of its records. */
+    stashes: string[];
     taints?: TaintRecord;
     steps: StepInState[];
     /** The stdout of its commands, by their names. */
@@ -72,6 +78,8 @@ export interface ChangeRecord {
     leaving: string[];
     /** The hosts that must work in the end, because they join or restart, or because they might be removed already. */
     hosts: string[];
+    /** Those of the last complete run before it, which each node has at least. */
+    from?: Foundations;
 }
 
 export interface TaintRecord {
@@ -133,6 +141,12 @@ export function previousCluster(state: ResourceOutputs, cluster: string, id?: st
             ...((stashed("changes") ?? stashed(formerChangeRecord)) as object),
             ended: Number(stashed("changes-ended") ?? stashed(`${formerChangeRecord}-ended`) ?? 0),
         },
+        paused: new Map(
+            [...stashes.keys()]
+                .filter((name) => name.endsWith("-paused"))
+                .map((name) => [name.replace(/-paused$/, ""), revealed(stashed(name)) as PauseRecord]),
+        ),
+        stashes: [...stashes.keys()],
         taints: taints && { ...taints, applied: Number(stashed("taints-applied") ?? 0) },
         steps: steps.map(({ type, name, outputs }) => ({ type, name, outputs, attempt: attemptOf(name) })),
         reports: new Map(commands.map(({ name, outputs }) => [name, String(outputs.stdout ?? "")])),
@@ -154,7 +168,7 @@ export function addedNodes(plan: ClusterPlan, { applied, joined }: PreviousClust
         ...(applied.config.workers ?? []),
     ];
     const listed = former?.map(({ name }) => name);
-    return [...plan.masters, ...plan.workers]
+    return [...plan.masters, ...activeWorkers(plan)]
         .map(({ name }) => name)
         .filter((name) => !joined.has(name) || (listed && !listed.includes(name)));
 }
@@ -180,7 +194,7 @@ export function outdatedNodes(
     { kubernetesVersion: version, masters, workers }: ClusterPlan,
     { hosts, joined }: PreviousCluster,
 ): NodeConfig[] {
-    return [...masters, ...workers].filter(
+    return [...masters, ...activeWorkers({ workers })].filter(
         ({ name }) => joined.has(name) && (hosts.get(name)?.kubernetesVersion ?? version) !== version,
     );
 }

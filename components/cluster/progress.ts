@@ -1,34 +1,48 @@
 import * as pulumi from "@pulumi/pulumi";
 import { unreachedFunction } from "../pulumi/pluginTypes";
+import { allSucceed } from "../pulumi/waiting";
 
-/** Smallest number of nodes for which progress is reported. The engine shows the steps of fewer on one screen. */
-const smallest = 20;
 const secondsBetween = 5;
+
+/** Number of hosts of one role from which the line also tells how many are prepared: that is most of their time. */
+const many = 20;
 
 /** Number of steps with unreached hosts that the line names. */
 const named = 5;
 
-/** Steps that are counted, by the word for a node on which the step has ended: "joined". */
-export type Counted = Record<string, pulumi.Resource[]>;
+/** The steps that run on each host, in the order of their registration, by the word for the hosts' role: "masters". */
+export type Counted = Record<string, pulumi.Resource[][]>;
 
 /**
- * Reports how many nodes have reached each stage, in one line beside the cluster: "prepared 120/200, joined 80/200, not
- * reached: prod-w17-host". The line appears in a run that takes longer than some seconds, and only if there are many
- * nodes.
+ * Reports on how many hosts all steps have ended, in one line beside the cluster: "masters 2 of 3, workers 0 of 8, 1 paused". The
+ * line appears in a run that takes longer than some seconds.
  * @param name of the cluster, with which the names of its steps begin
  * @param unreached returns the names of steps whose hosts do not answer
+ * @param paused number of paused workers
  */
-export function reportProgress(cluster: pulumi.Resource, name: string, counted: Counted, unreached = askPlugin): void {
-    const stages = Object.entries(counted).map(([stage, steps]) => ({ stage, steps, ended: 0 }));
-    if (pulumi.runtime.isDryRun() || stages.every(({ steps }) => steps.length < smallest)) {
+export function reportProgress(
+    cluster: pulumi.Resource,
+    name: string,
+    counted: Counted,
+    unreached = askPlugin,
+    paused = 0,
+): void {
+    const roles = Object.entries(counted)
+        .filter(([, hosts]) => hosts.length > 0)
+        .map(([role, hosts]) => ({ role, hosts, begun: 0, ended: 0 }));
+    if (pulumi.runtime.isDryRun() || roles.length === 0) {
         return;
     }
-    const inWords = (silent: string[]) => {
-        const counts = stages.map(({ stage, steps, ended }) => `${stage} ${ended}/${steps.length}`).join(", ");
+    const inWords = (silent: string[]): string => {
+        const counts = roles.map(({ role, hosts: { length }, begun, ended }) => {
+            const prepared = length >= many && begun > ended && begun < length ? ` (${begun} prepared)` : "";
+            return `${role} ${ended} of ${length}${prepared}`;
+        });
         const more = silent.length > named ? ` and ${silent.length - named} more` : "";
-        return silent.length > 0 ? `${counts}, not reached: ${silent.slice(0, named).join(", ")}${more}` : counts;
+        const notReached = silent.length > 0 ? [`not reached: ${silent.slice(0, named).join(", ")}${more}`] : [];
+        return [...counts, ...(paused > 0 ? [`${paused} paused`] : []), ...notReached].join(", ");
     };
-    let last = inWords([]);
+    let last = "";
     const timer = setInterval(async () => {
         // At the end of a run, the plugin no longer answers.
         const silent = await unreached().catch((): string[] => []);
@@ -39,16 +53,14 @@ export function reportProgress(cluster: pulumi.Resource, name: string, counted: 
         }
     }, secondsBetween * 1000);
     timer.unref();
-    for (const one of stages) {
-        for (const { urn } of one.steps) {
-            urn.apply(() => {
-                one.ended++;
-                if (stages.every(({ steps, ended }) => ended === steps.length)) {
-                    clearInterval(timer);
-                }
-            });
-        }
-    }
+    const hostsEnded = roles.flatMap((one) =>
+        one.hosts.map(async (steps) => {
+            const [first, all] = [allSucceed(steps.slice(0, 1)), allSucceed(steps)];
+            one.begun = Number(await first) + one.begun;
+            one.ended = Number(await all) + one.ended;
+        }),
+    );
+    void Promise.allSettled(hostsEnded).then(() => clearInterval(timer));
 }
 
 export async function askPlugin(): Promise<string[]> {

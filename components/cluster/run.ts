@@ -3,6 +3,7 @@ import type { ClusterPlan } from "../../config/clusterPlan";
 import { type DeliveredFile, stepInput } from "../hostFiles/delivery";
 import type { BroughtKeys } from "../hostFiles/encryptionConfiguration";
 import type { MachineFacts } from "../machines/machineRecord";
+import type { PauseRecord } from "../nodes/pauseRecord";
 import { lastResourceOutputs, type ResourceOutputs } from "../pulumi/lastOutputs";
 import { ProgramWork } from "../pulumi/programWork";
 import { resolved } from "../pulumi/resolved";
@@ -30,6 +31,8 @@ export interface LastState {
 export interface Findings {
     machines: MachineFacts[];
     broughtKeys?: BroughtKeys;
+    /** Of the paused workers that have joined, by their names. */
+    paused: Map<string, PauseRecord>;
     /** For the next run. */
     nextRecord: ClusterRecord;
 }

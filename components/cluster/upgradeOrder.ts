@@ -1,4 +1,5 @@
 import type { ClusterPlan } from "../../config/clusterPlan";
+import { activeWorkers } from "../../config/pools";
 import type { UpgradeConfig } from "../../config/schema/cluster";
 import { minorOf } from "../../config/schema/kubernetesVersions";
 import { byName } from "../nodes/byName";
@@ -15,7 +16,9 @@ const etcdBefore: Record<number, string> = {
 };
 
 /** Describes the order in which an upgrade reaches the nodes, for a person who reads a plan. */
-export function upgradeOrder({ kubernetesVersion, masters, workers, etcd, adopted, upgrade }: ClusterPlan): string {
+export function upgradeOrder(plan: ClusterPlan): string {
+    const { kubernetesVersion, masters, etcd, adopted, upgrade } = plan;
+    const workers = activeWorkers(plan);
     const names = byName(masters.map((config) => ({ config }))).map(({ config }) => config.name);
     const turns = [
         "programs and images on every host, next to the running ones",

@@ -1,6 +1,7 @@
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { merge, type Tree } from "../../config/defaults/merge";
 import { unquoted, writeYaml } from "../../config/files/writeYaml";
+import { pausedWorkers } from "../../config/pools";
 import type { NodeConfig } from "../../config/schema/cluster";
 import { kubeletFields, kubeProxyFields } from "../../config/schema/componentFields";
 import { isCandidate } from "../../config/schema/kubernetesVersions";
@@ -103,6 +104,8 @@ export function upgradeConfiguration(plan: ClusterPlan, host: NodeConfig, role: 
         ...(ignored.length > 0 ? { ignorePreflightErrors: ignored } : {}),
         ...patches(plan, host, role),
         ...(role === "master" ? { etcdUpgrade: false } : {}),
+        // kubeadm would roll kube-proxy out to the paused workers, too. hosts/steps/follow-addons.sh leaves them out.
+        ...(role === "master" && !plan.adopted && pausedWorkers(plan).length > 0 ? { skipPhases: ["addon"] } : {}),
     };
     const candidate = isCandidate(plan.kubernetesVersion) ? { allowRCUpgrades: true } : {};
     const apply = { kubernetesVersion: `v${plan.kubernetesVersion}`, ...candidate, ...own };

@@ -13,6 +13,7 @@ export interface Place {
     settings: string;
     /** Only masters and workers. */
     node?: WantedNode;
+    paused?: true;
 }
 
 /** What a Node should have, as in the configuration. */
@@ -51,8 +52,11 @@ export function placesOf(plan: ClusterPlan): Place[] {
                 name: node.name,
                 role,
                 address: address(node),
-                settings: hostSettings(node.name, role, plan, node).content,
+                settings:
+                    hostSettings(node.name, role, plan, node).content +
+                    (node.paused ? shellSettings({ PAUSED: "yes" }) : ""),
                 node: wantedNode(node, role, plan),
+                ...(node.paused && { paused: node.paused }),
             })),
         ),
     ];

@@ -106,7 +106,10 @@ export function lacksQuorum({ hosts, endpointReady }: ClusterStatus): boolean {
 }
 
 /** Only a host that is off may be lost: `lost: true` removes its etcd member, which needs a quorum. */
-export function adviceForSilentHost({ name, silent = "", node, failedAt }: HostStatus, status: ClusterStatus): string {
+export function adviceForSilentHost(
+    { name, role, silent = "", node, failedAt }: HostStatus,
+    status: ClusterStatus,
+): string {
     const [silence] = silent.split(" (the host said: "); // a banner can have any words
     if (/waiting for handshake|timed out during banner exchange|did not finish/.test(silence)) {
         return "it accepts connections, but is slow: look at its load, disk and network, then run this again";
@@ -131,5 +134,5 @@ export function adviceForSilentHost({ name, silent = "", node, failedAt }: HostS
     }
     return isReady(node)
         ? "its Node is Ready, so it may still run: check the network to it, and run this again in a minute"
-        : "switch it on, or correct its 'host'; if it will not come back, set 'lost: true' on it";
+        : `switch it on, or correct its 'host'; ${role === "worker" ? "to go on without it, set 'paused: true'; " : ""}if it will not come back, set 'lost: true' on it`;
 }

@@ -5,6 +5,7 @@ import type { FailedAt } from "../ssh/failure";
 import type { AskedHost } from "./askHosts";
 import { type Difference, type HostAnswer, type NodeAnswer, parseAnswer, wordsOf } from "./hostAnswer";
 import { isKnownToFlannel, type NodeDifference, nodeDifferences } from "./nodeDifferences";
+import { earliestCertificateEnd, type PauseStatus } from "./pausedHosts";
 import { type NetworkPart, type PodNetwork, podNetworkOf } from "./podNetwork";
 
 /** The state of a cluster and its hosts. `npm run status -- --json` prints it. */
@@ -54,6 +55,7 @@ export interface HostStatus {
     loadBalancer?: LoadBalancerStatus;
     /** The earliest expiry of a certificate of the control plane: RFC 3339. */
     certificatesEnd?: string;
+    paused?: PauseStatus;
     /** Set if its pods have no network, because its Node was created again. */
     hasFormerPodNetwork?: true;
     /** systemd units that should run, and those that would not start at the next boot. */
@@ -107,8 +109,14 @@ export interface LoadBalancerStatus {
 /** Of a host that was not asked, the status has only its Node. */
 export type KnownHost = AskedHost | Omit<Place, "settings">;
 
-/** Combines the answers of the hosts. */
-export function statusOf(stack: string, plan: ClusterPlan, asked: KnownHost[], now = Date.now()): ClusterStatus {
+/** Combines the answers of the hosts. @param lacks what the last run has not given each paused worker */
+export function statusOf(
+    stack: string,
+    plan: ClusterPlan,
+    asked: KnownHost[],
+    now = Date.now(),
+    lacks: Record<string, string[]> = {},
+): ClusterStatus {
     const answers = asked.flatMap((host) => answerOf(host) ?? []);
     const nodes = answers.find((answer) => answer.nodes.length > 0)?.nodes ?? [];
     const throughEndpoint = answers.flatMap(({ facts }) => facts.endpoint ?? []);
@@ -132,7 +140,11 @@ export function statusOf(stack: string, plan: ClusterPlan, asked: KnownHost[], n
         ...(casEnd && { casEnd: dateOf(casEnd) }),
         ...(lastSnapshot && { lastSnapshot }),
         ...(podNetwork && { podNetwork }),
-        hosts: asked.map((host) => hostStatusOf(host, byName.get(host.name), members, usesFlannel)),
+        hosts: asked.map((host) => {
+            const node = byName.get(host.name);
+            const status = hostStatusOf(host, node, members, usesFlannel);
+            return host.paused ? withPause(status, node, plan, lacks[host.name]) : status;
+        }),
         listsNodes: nodes.length > 0 || answers.some(({ facts }) => facts.nodes === "listed"),
         unknownMembers: members
             .map(({ name }) => name || "(without a name)")
@@ -209,6 +221,22 @@ function hostStatusOf(
         faults,
         differences,
         ...(facts.reboot !== undefined && { reboot: wordsOf(facts.reboot) }),
+    };
+}
+
+/** The version is that of the Node, because a paused worker's upgrade may have been interrupted. */
+function withPause(
+    host: HostStatus,
+    node: NodeAnswer | undefined,
+    plan: ClusterPlan,
+    lacks: string[] = [],
+): HostStatus {
+    const { certificatesEnd, ...rest } = host;
+    const version = node && node.version !== plan.kubernetesVersion ? [`Kubernetes ${plan.kubernetesVersion}`] : [];
+    const certificateEnd = certificatesEnd ?? (node && earliestCertificateEnd(plan, node));
+    return {
+        ...rest,
+        paused: { lacks: [...new Set([...version, ...lacks])], ...(certificateEnd && { certificateEnd }) },
     };
 }
 

@@ -70,6 +70,9 @@ export interface NodeAnswer {
     annotations?: string[];
     /** Why it is not Ready. */
     reason?: string;
+    /** When it was created, and when its kubelet has last reported: RFC 3339. */
+    created?: string;
+    heard?: string;
 }
 
 export function parseAnswer(stdout: string): HostAnswer {
@@ -98,9 +101,12 @@ export function parseAnswer(stdout: string): HostAnswer {
                 conditions,
             });
         } else if (kind === "node-detail" && answer.nodes.at(-1)?.name === name) {
-            const reason = rest[0]?.slice(1, -1);
+            const [quoted, created, heard] = rest;
+            const reason = quoted?.slice(1, -1);
             Object.assign(answer.nodes.at(-1) as NodeAnswer, {
                 annotations: wordsOf(value),
+                created,
+                heard,
                 ...(reason && { reason }),
             });
         } else if (kind === "workload") {

@@ -12,6 +12,7 @@ import {
 } from "./clusterStatus";
 import { type Finding, red, yellow } from "./finding";
 import { differenceInWords } from "./hostAnswer";
+import { type PauseStatus, pauseProblems } from "./pausedHosts";
 import { healthyMembers, lacksNode, repairOf } from "./repairs";
 
 /** Days before the expiry of a certificate. Pulumi renews the masters' certificates earlier, if `pulumi up` runs. */
@@ -93,6 +94,22 @@ function outage(status: ClusterStatus): Finding {
 }
 
 function hostProblems(host: HostStatus, status: ClusterStatus, now: number): Finding[] {
+    return host.paused ? problemsInPause(host, host.paused, status, now) : problemsInUse(host, status, now);
+}
+
+/** Somebody may be working on the host, so its own problems are only yellow. What it lacks is no problem of its Node. */
+function problemsInPause(host: HostStatus, pause: PauseStatus, status: ClusterStatus, now: number): Finding[] {
+    const { failedAt, membership, node } = host;
+    const hasJoined = membership ? membership === "joined" : !lacksNode(host, status);
+    const asIfUpToDate = { ...host, node: node && { ...node, version: status.kubernetesVersion, details: [] } };
+    const own = failedAt || !hasJoined ? [] : problemsInUse(asIfUpToDate, status, now);
+    return [
+        ...pauseProblems(pause, { failedAt, hasJoined }, now),
+        ...own.map(({ words, advice }) => yellow(words, advice)),
+    ];
+}
+
+function problemsInUse(host: HostStatus, status: ClusterStatus, now: number): Finding[] {
     const { silent = "", failedAt, membership, troubles = [] } = host;
     return [
         ...troubles,

@@ -30,7 +30,7 @@ export function repairOf(host: HostStatus, status: ClusterStatus): Repair | unde
         restores: host.differences.filter(({ restorable }) => restorable).map(({ setting }) => setting),
         createsNode: lacksNode(host, status),
         restartsPodNetwork: host.hasFormerPodNetwork ?? false,
-        givesNode: node?.details.filter(isLacking) ?? [],
+        givesNode: host.paused ? [] : (node?.details.filter(isLacking) ?? []),
         mayRebuildMember: etcd?.answers === false && isFit && healthyMembers(status).length > 0,
     };
     return Object.values(repair).some((part) => (Array.isArray(part) ? part.length > 0 : part)) ? repair : undefined;

@@ -37,7 +37,7 @@ export function watchHosts(
     opts: pulumi.CustomResourceOptions,
 ): Repairs {
     const repairs: Repairs = {};
-    for (const { address, ...place } of plan.drift ? placesOf(plan) : []) {
+    for (const { address, ...place } of plan.drift ? placesOf(plan).filter(({ paused }) => !paused) : []) {
         const { name } = place;
         const inputs: HostStateInputs = {
             ...place,

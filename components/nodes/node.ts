@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { ClusterPlan } from "../../config/clusterPlan";
 import { rolledOutArguments } from "../../config/kubeletArguments";
 import { planOfNode } from "../../config/planOfNode";
 import type { NodeConfig } from "../../config/schema/cluster";
@@ -121,7 +122,7 @@ export abstract class ClusterNode extends NodeComponent {
         const { plan, gates, waits } = this.args;
         const inputs = {
             // With these in the command, a plan shows that they change.
-            args: [plan.kubernetesVersion, this.settingsDigest()],
+            args: [plan.kubernetesVersion, settingsDigest(plan, this.config, this.role, this.kind.settings)],
             files: this.maintainFiles(),
             reported,
             deleteFiles: [drainSettings(plan.drain)],
@@ -170,21 +171,6 @@ export abstract class ClusterNode extends NodeComponent {
         return this.withIdentity(files);
     }
 
-    private settingsDigest(): string {
-        const { plan, host } = this.args;
-        const patches = patchFiles(plan, host, this.role);
-        const settings = JSON.stringify([
-            this.kind.settings,
-            patches,
-            planOfNode(plan, host).containerd,
-            ...packagesDigest(plan),
-            ...(plan.proxy ? [proxySettings(plan)] : []),
-            ...(plan.adoption ? [plan.adoption] : []),
-            ...(plan.adopted ? [] : rolledOutArguments(plan, host)),
-        ]);
-        return shortDigest(settings);
-    }
-
     /** Adds the step's identity and the settings for draining to these files. */
     withIdentity(files: Files = []): pulumi.Output<DeliveredFile[]> {
         const { drain } = this.args.plan;
@@ -197,6 +183,20 @@ export abstract class ClusterNode extends NodeComponent {
         const { cluster, host } = this.args;
         return { parent: this, aliases: formerIdentity(this.role, `${cluster}-${host.name}`, step) };
     }
+}
+
+/** When this changes, `maintain` applies the new settings. @param ofRole `settings` of the node's kind */
+export function settingsDigest(plan: ClusterPlan, host: NodeConfig, role: "master" | "worker", ofRole: string): string {
+    const settings = JSON.stringify([
+        ofRole,
+        patchFiles(plan, host, role),
+        planOfNode(plan, host).containerd,
+        ...packagesDigest(plan),
+        ...(plan.proxy ? [proxySettings(plan)] : []),
+        ...(plan.adoption ? [plan.adoption] : []),
+        ...(plan.adopted ? [] : rolledOutArguments(plan, host)),
+    ]);
+    return shortDigest(settings);
 }
 
 /**

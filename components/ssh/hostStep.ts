@@ -24,6 +24,8 @@ export interface HostStepArgs {
     once?: boolean;
     /** Whether previews name the changed files, but do not show their text. */
     brief?: boolean;
+    /** Whether the resource stays as the state has it. Then the other inputs do not count. */
+    kept?: boolean;
 }
 
 /**

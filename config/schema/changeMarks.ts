@@ -23,7 +23,7 @@ const marked: Record<ChangeMark, string[]> = {
         ...below(["loadBalancers[]"], "nodeIp", "lost"),
         ...below(["virtualIp"], "interface", "routerId", "failover"),
         ...below(members, "hostKey", "ssh", "lost"),
-        ...below(nodes, "pool", "labels", "taints", "drained", "kubeadm.patches", "kubeadm.nodeRegistration"),
+        ...below(nodes, "pool", "labels", "taints", "drained", "paused", "kubeadm.patches", "kubeadm.nodeRegistration"),
         "pools",
         "kubeadm.nodeRegistration",
         ...below(["etcd"], "version", "extraArgs", "certificates", "endpoints", "caFile", "certificateFile"),

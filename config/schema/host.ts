@@ -63,7 +63,13 @@ const sshOfHost = z.strictObject({
         .optional(),
 });
 
+/** Completes the sentence "PATH …". */
+export const cannotBePaused =
+    "is only for workers: masters, etcd hosts and load balancers serve the others, so they must have the same version, certificates and members. Switch the host on, or replace it with 'lost: true'";
+
 export const hostFields = {
+    // With the type `never`, a program could not use one type for its nodes and its other hosts.
+    paused: z.never({ error: cannotBePaused }).optional() as unknown as z.ZodOptional<z.ZodBoolean>,
     host: hostAddress.describe("Address or DNS name that SSH connects to."),
     hostKey: hostKey
         .meta({ examples: ["ssh-ed25519 AAAAC3NzaC1lZDI1NTE5…"] })

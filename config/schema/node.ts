@@ -4,11 +4,13 @@ import { adoptField, hostFields, lostField, resetField } from "./host";
 import { kubeadmOfHost } from "./kubeadm";
 import { labels, taint } from "./pool";
 
+const { paused: _, ...ofAnyHost } = hostFields;
+
 /** Schema of an entry of `masters` or `workers`. */
 export const node = z
     .strictObject({
         name: nodeName.describe("Name of the Node and of the host's resources in Pulumi."),
-        ...hostFields,
+        ...ofAnyHost,
         nodeIp: nodeIp
             .optional()
             .describe(
@@ -34,6 +36,12 @@ export const node = z
             .boolean()
             .default(false)
             .describe("Cordons and drains this node. After you remove the setting, the node accepts pods again."),
+        paused: z
+            .boolean()
+            .optional()
+            .describe(
+                "No run connects to this worker or changes its Node, so it may be off. It catches up after you remove the setting. Workers only. Default: that of its pool.",
+            ),
         adopt: adoptField,
         reset: resetField,
         lost: lostField,

@@ -22,6 +22,10 @@ const onlyOfCluster = (name: string): z.ZodOptional<z.ZodNever> =>
 export const pool = z.strictObject({
     labels: labels.optional().describe("Labels of the Nodes."),
     taints: z.array(taint).optional().describe("Taints of the Nodes."),
+    paused: z
+        .boolean()
+        .optional()
+        .describe("Pauses the workers of this pool, unless they have the setting themselves."),
     ssh: hostFields.ssh.describe("SSH settings that differ from the cluster's."),
     kubeletConfiguration: kubeletConfigurationOfPool.optional().describe("Fields of KubeletConfiguration."),
     kubeletExtraArgs: argumentsOf.describe("Arguments of kubelet."),

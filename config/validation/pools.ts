@@ -1,11 +1,12 @@
 import type { CompleteClusterConfig } from "../schema/cluster";
 import { kubeletFields } from "../schema/componentFields";
+import { cannotBePaused } from "../schema/host";
 import { poolOf } from "../schema/pool";
 import type { Mistake } from "./configError";
 import { placedNodes, placedPools } from "./nodePaths";
 import { unknownFieldsIn } from "./rejectedAtJoin";
 
-/** Finds pools that do not exist, and fields of kubelet that kubeadm would drop without a word. */
+/** Finds pools that do not exist, masters with a setting of workers, and fields of kubelet that kubeadm would drop without a word. */
 export function poolMistakes(config: CompleteClusterConfig): Mistake[] {
     const names = Object.keys(config.pools ?? {});
     const ofNodes = placedNodes(config).flatMap(({ path, role, node: { pool } }) => {
@@ -20,7 +21,8 @@ export function poolMistakes(config: CompleteClusterConfig): Mistake[] {
     const ofPools = placedPools(config).flatMap(({ path, pool }) =>
         unknownFieldsIn(`${path}.kubeletConfiguration`, pool.kubeletConfiguration ?? {}, kubeletFields),
     );
-    return [...ofNodes, ...ofPools];
+    const paused = placedNodes(config).filter(({ role, node }) => role === "master" && node.paused);
+    return [...ofNodes, ...ofPools, ...paused.map(({ path }) => ({ path: `${path}.paused`, words: cannotBePaused }))];
 }
 
 /** Gives workers the SSH settings of their pools. This comes before the checks, which tell hosts apart by port and bastion. */

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # status: prints the state of this host (`npm run status`). Changes nothing.
-# Reads settings from stdin, as shell variables: those of hosts/steps/prepare.sh, VIRTUAL_IP on load balancers, and ALONE for
+# Reads settings from stdin, as shell variables: those of hosts/steps/prepare.sh, VIRTUAL_IP on load balancers, PAUSED, and ALONE for
 # a report on this host only. Then a master leaves out the pod network, and a worker prints its own Node.
 # Prints lines with fields separated by tabs:
 #   fact KEY VALUE
@@ -204,5 +204,8 @@ case $ROLE in
     ;;
 esac
 if [ "$ROLE" = master ]; then tell_cluster; fi
+if [ -n "${PAUSED:-}" ] && end=$(openssl x509 -in /var/lib/kubelet/pki/kubelet-client-current.pem -noout -enddate 2>/dev/null); then
+  fact certificates-end "$(date +%s --date "${end#*=}")"
+fi
 if [ "$ROLE" = worker ] && [ -n "${ALONE:-}" ]; then tell_own_node; fi
 exit 0

@@ -1,13 +1,15 @@
 # follow-addons VERSION SETTINGS: updates CoreDNS and kube-proxy to kubeadm's manifests for the cluster's version and
 # settings. Runs after all masters have both, because kube-proxy must not be newer than an API server. kubeadm has
-# upgraded the add-ons with the last master already, unless a master that is about to leave still runs the previous
+# upgraded the add-ons with the last master already, unless a worker is paused, or a master that is about to leave still runs the previous
 # version. The arguments only make changes visible in the plan.
 # Source: https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-init-phase/#cmd-phase-addon,
 #         https://kubernetes.io/releases/version-skew-policy/
 set -euo pipefail
 . "$STEP_LIB/certificates/external-ca.sh"
 . "$STEP_LIB/control-plane/kubeadm-phase.sh"
+. "$STEP_LIB/control-plane/paused-nodes.sh"
 . "$STEP_LIB/core/comparison.sh"
+. "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/node/annotations.sh"
 . "$STEP_LIB/node/kubectl.sh"
@@ -24,14 +26,21 @@ follow() {
   [ -n "$present" ] || return 0
   wanted=$(kubeadm init phase addon "$1" --print-manifest --config "$configuration" 2>>"$STEP_LOG") || die "kubeadm could not print the manifest of $1"
   # Compares the images, and for kube-proxy also the settings. CoreDNS keeps the cluster's settings.
-  if ! noted "restart-$1" && [ "$(images <<<"$present")" = "$(document "$2" <<<"$wanted" | images)" ]; then
+  if ! noted "restart-$1" && [[ $present != *"\"$pause_annotation\""* ]] && [ "$(images <<<"$present")" = "$(document "$2" <<<"$wanted" | images)" ]; then
     [ "$1" = kube-proxy ] || return 0
     [ "$(kube_proxy_settings)" != "$(document ConfigMap <<<"$wanted" | field - '{.data}')" ] || return 0
   fi
   say "updates $1 to kubeadm's manifest for the cluster's version and settings"
   note "restart-$1"
-  kubeadm_phase "$configuration" addon "$1"
-  run kube --namespace kube-system rollout restart "$2/$1" || die "$1 could not be restarted"
+  if [ ! -e "$paused_nodes" ]; then
+    kubeadm_phase "$configuration" addon "$1"
+    run kube --namespace kube-system rollout restart "$2/$1" || die "$1 could not be restarted"
+  elif [ "$1" = kube-proxy ]; then
+    update_kube_proxy_beside_paused "$wanted"
+  else
+    kubeadm_phase "$configuration" addon "$1"
+    keep_coredns_off_paused
+  fi
   forget_note "restart-$1"
 }
 
@@ -45,6 +54,7 @@ finish() {
 }
 
 trap finish EXIT
+receive_files
 install -D -m 0600 /etc/kubernetes/admin.conf "$admin_kubeconfig"
 wait_for_api_server "$(step_kubeconfig)"
 if is_ca_external; then stand_in_for_super_admin; fi

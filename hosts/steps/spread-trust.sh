@@ -62,7 +62,9 @@ restart() {
     run kube --namespace "$namespace" patch "$workload" --patch "{\"spec\":{\"template\":{\"metadata\":{\"annotations\":{\"$annotation\":\"$cas\"}}}}}" \
       || die "$1 could not be restarted"
   fi
-  if is_required "$1"; then
+  if [[ -e /run/kubeadm-ha/paused-nodes && $workload == daemonset/* ]]; then
+    say "does not wait for $1, because a paused worker may hold it up. The run that ends the pause does"
+  elif is_required "$1"; then
     run kube_within 600 --namespace "$namespace" rollout status "$workload" || die "$1 has not restarted within 10 minutes" \
       "look at its pods (kubectl --namespace $namespace describe pods), then run 'pulumi up' again"
   else

@@ -47,7 +47,7 @@ for (const runner of ["command", "plugin"] as const) {
             assert.notEqual(status, 0);
             assert.match(
                 output,
-                /waits .* for w2 .*No host was changed.*w2 does not answer.*switch it on.*'lost: true'/s,
+                /waits .* for w2 .*No host was changed.*w2 does not answer.*'paused: true'.*'lost: true'/s,
             );
         });
 

@@ -9,6 +9,7 @@ export interface Host {
     lost?: boolean;
     drained?: boolean;
     reset?: boolean;
+    paused?: boolean;
     taints?: { key: string; effect: string }[];
 }
 
@@ -83,6 +84,12 @@ export const edits: Record<string, Edit> = {
     "loses w1": set(["w1"], lost),
     "loses lb1": set(["lb1"], lost),
     "drains w1": set(["w1"], () => ({ drained: true })),
+    "pauses w1, and upgrades Kubernetes": (file) => {
+        set(["w1"], () => ({ paused: true }))(file);
+        file.kubernetesVersion = "1.37.2";
+    },
+    "pauses w2": set(["w2"], () => ({ paused: true })),
+    "ends all pauses": set(["w1", "w2"], () => ({ paused: undefined })),
     "taints w2": set(["w2"], () => ({ taints: [{ key: "dedicated", effect: "PreferNoSchedule" }] })),
     "upgrades Kubernetes": (file) => {
         file.kubernetesVersion = "1.37.2";
@@ -126,6 +133,10 @@ const advice: [RegExp, (...found: string[]) => Advice][] = [
     [
         /(\S+): step \S+ failed.*\n(?:.*\n){1,15}? *what to do: set 'reset: true'/,
         (name) => ({ words: `sets reset: true on ${name}`, edit: set([name], () => ({ reset: true })) }),
+    ],
+    [
+        /(\w+): a paused worker cannot miss a new instance/,
+        (name) => ({ words: `ends the pause of ${name}`, edit: set([name], () => ({ paused: undefined })) }),
     ],
     [/pulumi up --replace '(\*\*::\S+)'/, (urn) => ({ words: "repeats the run", flags: ["--replace", urn] })],
 ];

@@ -49,8 +49,9 @@ export class RunCheck {
                 drained && nodeIn(objects, name)?.spec.unschedulable && !cluster.machineOf(name)?.disk.isDrained,
         );
         const out = inUse(file.workers).filter(
-            ({ name, drained }) =>
+            ({ name, drained, paused }) =>
                 !drained &&
+                !paused &&
                 !cluster.machineOf(name)?.disk.isDrained &&
                 !this.newcomers.includes(name) &&
                 (nodeIn(objects, name)?.spec.unschedulable || cluster.machineOf(name)?.isRestarting),
@@ -69,6 +70,14 @@ export class RunCheck {
                 this.haveWorked.add(name);
             }
         }
+    }
+
+    /** @param moment of a step, such as "w1: maintain" */
+    atStep(moment: string) {
+        const paused = inUse(this.file.workers).find(({ name, paused }) => paused && moment.startsWith(`${name}: `));
+        this.add(
+            paused && !/: (machine|repair)/.test(moment) && `the run reaches ${moment}, although that worker is paused`,
+        );
     }
 
     /** @param what "leaves", "is wiped", "is rebuilt" or "is deleted" */
@@ -128,7 +137,9 @@ export class RunCheck {
         compare("the list of Nodes", sorted(objects.nodes.map(({ metadata }) => metadata.name)), names(hosts));
         compare("the list of etcd members", sorted(cluster.members), names(file.masters));
         compare("the add-on", configMaps.length > 0 ? "installed" : "absent", file.addons ? "installed" : "absent");
-        for (const { name, drained, taints = [] } of hosts.filter(({ name }) => nodeIn(objects, name))) {
+        for (const { name, drained, taints = [] } of hosts.filter(
+            ({ name, paused }) => !paused && nodeIn(objects, name),
+        )) {
             const node = nodeIn(objects, name);
             const own = node.spec.taints?.filter(({ key }) => !key.includes("kubernetes.io"));
             const isMarked = (keys) => keys.includes("node-role.kubernetes.io/control-plane");
@@ -160,13 +171,13 @@ export class RunCheck {
         const serving = sorted(cluster.servingBalancers().map(({ name }) => name));
         compare("the list of load balancers", serving, names(file.loadBalancers));
         const generation = file.maintenance?.generation ?? 0;
-        for (const { name, host } of inUse(hostsOf(file))) {
+        for (const { name, host } of inUse(hostsOf(file)).filter(({ paused }) => !paused)) {
             const { lastRound = "0", turn, upgrade } = cluster.at(host)?.disk ?? {};
             const last = Number.parseInt(lastRound, 10);
             compare(`the work on ${name}`, turn || upgrade ? "unfinished" : "finished", "finished");
             compare(`the patch round of ${name}`, Math.min(last, generation), generation);
         }
-        if (inUse(file.workers).some(({ drained }) => !drained)) {
+        if (inUse(file.workers).some(({ drained, paused }) => !drained && !paused)) {
             compare("the number of replicas", objects.pods.filter(isReady).length, replicas);
         }
     }

@@ -67,6 +67,11 @@ export const mendedFaults: Record<string, Story> = {
         { edits: ["adds the worker w3"], trouble: "somebody deletes the Node", at: "m3: before the run" },
         repeated,
     ],
+    "a worker that has stopped an upgrade holds it up until it is back": [
+        { edits: ["upgrades Kubernetes"], trouble: "the host goes off", at: "w2: maintain has drained" },
+        { edits: ["pauses w2", "sets maxPods", "starts a patch round"] },
+        { edits: ["ends all pauses"] },
+    ],
     "a taint is never set after a run with --target": [
         { edits: ["taints w2"], flags: ["--target", "**-w2-host**"] },
         repeated,

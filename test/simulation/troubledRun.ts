@@ -75,6 +75,7 @@ export class TroubledRun {
         }
         const [host, progress] = name.split(": ");
         this.moments.add(name);
+        this.check?.atStep(name);
         if (/^join has ended|restarts|^resume has ended/.test(progress)) {
             this.changed.add(host);
         }

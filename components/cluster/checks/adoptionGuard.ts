@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { Tree } from "../../../config/files/tree";
 import { writeYaml } from "../../../config/files/writeYaml";
+import { activeWorkers } from "../../../config/pools";
 import type { NodeConfig } from "../../../config/schema/cluster";
 import { masked } from "../../../config/validation/secrets";
 import { availabilityWarnings } from "../../adoption/availability";
@@ -165,7 +166,7 @@ export class AdoptionGuard {
         return {
             joining: plan.masters.filter((master) => !previous.joined.has(master.name) && !runs(master)),
             upgraded: isOutdated
-                ? [...plan.masters, ...plan.workers].filter(({ name }) => previous.joined.has(name))
+                ? [...plan.masters, ...activeWorkers(plan)].filter(({ name }) => previous.joined.has(name))
                 : outdatedNodes(plan, previous),
         };
     }

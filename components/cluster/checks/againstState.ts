@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../../config/clusterPlan";
+import { pausedWorkers } from "../../../config/pools";
 import { ConfigError } from "../../../config/validation/configError";
 import { encodingMistakes } from "../../../config/validation/files";
 import { checkNetworkChange } from "../../addons/networkChange";
@@ -16,6 +17,7 @@ import { readMachines } from "./machineFacts";
 import { machineRefusals, machineWarnings, reuseRefusals } from "./machines";
 import { checkBroughtKeys, checkManagedAdoption } from "./managedAdoption";
 import { checkMasterReplacement } from "./masterReplacement";
+import { pauseMessages, pauseRecords, refuseMissedChanges } from "./pausedWorkers";
 import { checkRecord } from "./record";
 import { reusedMachines } from "./reusedMachines";
 import { adviceForNewCluster, endpointMessages, summary } from "./summary";
@@ -31,12 +33,14 @@ export async function checkAgainstState(run: Run, last: LastState): Promise<Find
     const nextRecord = await checkRecord(run, last);
     if (!last.isRead) {
         refuseUnreadState(plan);
-        return { machines: await readMachines(inputs, previous, state), nextRecord };
+        return { machines: await readMachines(inputs, previous, state), paused: new Map(), nextRecord };
     }
     const managing = checkManagedAdoption(inputs, previous);
     const broughtKeys = checkBroughtKeys(inputs, previous);
     const upgrade = checkVersion(plan, previous);
     const machines = await readMachines(inputs, previous, state);
+    const paused = pauseRecords(inputs, previous);
+    refuseMissedChanges(plan, previous, paused, machines);
     const refusals = pulumi.runtime.isDryRun()
         ? [...reuseRefusals(reusedMachines(plan, previous, machines)), ...machineRefusals(plan, machines)]
         : [];
@@ -53,13 +57,14 @@ export async function checkAgainstState(run: Run, last: LastState): Promise<Find
     for (const message of [
         summary(plan, previous, await firstMaster.hostName()),
         ...upgrade,
+        ...pauseMessages(plan, previous, paused),
         ...managing,
         ...endpointMessages(plan, previous),
         ...adviceForNewCluster(applied.config, previous),
     ]) {
         pulumi.log.info(withoutStandIns(message, inputs.unknown), cluster);
     }
-    return { machines, broughtKeys, nextRecord };
+    return { machines, broughtKeys, paused, nextRecord };
 }
 
 /** @throws RunError if a run without the state would drop keys from it */
@@ -67,6 +72,11 @@ export function refuseUnreadState(plan: ClusterPlan): void {
     if (plan.adoption || (plan.adopted && configuredKeys(plan))) {
         throw new pulumi.RunError(
             "The state cannot be read, so the keys of the adopted cluster are not known. No host was changed. Try again.",
+        );
+    }
+    if (pausedWorkers(plan).length > 0) {
+        throw new pulumi.RunError(
+            "The state cannot be read, so the steps of the paused workers are not known. No host was changed. Try again.",
         );
     }
     if (plan.ssh.hostKeys === "firstUse") {

@@ -1,4 +1,5 @@
 import type { ClusterPlan } from "../../../config/clusterPlan";
+import { activeWorkers } from "../../../config/pools";
 import { ConfigError } from "../../../config/validation/configError";
 import { forbiddenNodeLabels, unknownFields } from "../../../config/validation/rejectedAtJoin";
 import type { PreviousCluster } from "../previousCluster";
@@ -11,7 +12,7 @@ export function refuseFailingJoins(
     if (adopted) {
         return; // the state does not tell which of its nodes run already
     }
-    const joining = [...masters, ...workers].filter(({ name }) => !joined.has(name));
+    const joining = [...masters, ...activeWorkers({ workers })].filter(({ name }) => !joined.has(name));
     const mistakes = [...(isInitialized ? [] : unknownFields(kubeadm)), ...forbiddenNodeLabels(kubeadm, joining)];
     if (mistakes.length > 0) {
         throw new ConfigError(mistakes);

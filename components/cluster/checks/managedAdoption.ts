@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { pausedWorkers } from "../../../config/pools";
 import { wasAdopted } from "../../../config/schema/adoption";
 import { broughtKeys } from "../../adoption/broughtKeys";
 import type { BroughtKeys } from "../../hostFiles/encryptionConfiguration";
@@ -29,6 +30,7 @@ export function checkManagedAdoption({ plan, recovery }: ClusterInputs, previous
     const joining = [...plan.masters, ...plan.workers].filter(({ name }) => !previous.joined.has(name));
     const others = [
         joining.length > 0 && `the join of ${someNames(joining.map(({ name }) => name))}`,
+        pausedWorkers(plan).length > 0 && "the pause of a worker",
         outdatedNodes(plan, previous).length > 0 && "an upgrade",
         (plan.pki.rotate || plan.pki.generation > 1) && "a CA rotation",
     ].filter(Boolean);

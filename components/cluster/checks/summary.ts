@@ -1,5 +1,6 @@
 import type { ClusterPlan } from "../../../config/clusterPlan";
 import { withDefaultsOfNewClusters } from "../../../config/newClusterDefaults";
+import { pausedWorkers } from "../../../config/pools";
 import type { ClusterConfig } from "../../../config/schema/cluster";
 import { apiServerAddress, backEndOf } from "../../hostFiles/nginxConfiguration";
 import { joinedMasters, type PreviousCluster } from "../previousCluster";
@@ -11,7 +12,8 @@ export function summary(plan: ClusterPlan, { joined, isInitialized }: PreviousCl
     const configured = new Set([...etcdHosts, ...masters, ...workers].map(({ name }) => name));
     const running = new Set([...masters, ...workers].filter(({ adopt }) => adopt).map(({ name }) => name));
     const initializes = !adopted && !isInitialized;
-    const added = [...configured].filter((name) => !joined.has(name) && !(initializes && name === initMaster));
+    const later = new Set([...pausedWorkers(plan).map(({ name }) => name), initializes && initMaster]);
+    const added = [...configured].filter((name) => !joined.has(name) && !later.has(name));
     const changes = [
         ...(initializes ? [`${initMaster} runs kubeadm init.`] : []),
         ...sentence(

@@ -4,6 +4,7 @@ import type { Rollout } from "../../nodes/rollout";
 import type { Worker } from "../../nodes/worker";
 import type { HostStep } from "../../ssh/hostStep";
 import type { Run } from "../run";
+import type { PausedWorker } from "./pausedWorkers";
 import type { SharedResources } from "./sharedResources";
 
 /** Each add-on waits for those of these steps that it needs. */
@@ -12,18 +13,20 @@ export interface StepsBeforeAddons {
     granted: HostStep;
     updated: Rollout<JoiningMaster>;
     allJoined: Rollout<JoiningMaster | Worker>;
+    paused: PausedWorker[];
 }
 
 /** Installs the pod network and then the user's add-ons, and labels the nodes. */
 export function installAddons(
     { inputs, cluster, checked, work, anyMaster }: Run,
     { kubeconfig, wholeCluster, machines }: SharedResources,
-    { initialized, granted, updated, allJoined }: StepsBeforeAddons,
+    { initialized, granted, updated, allJoined, paused }: StepsBeforeAddons,
 ): Addons {
     const { name, plan, manifest, manifests, values } = inputs;
     const steps = {
         initialized,
         granted,
+        paused,
         prepared: updated.map(({ prepared }) => prepared),
         reconciled: updated.all,
         nodes: allJoined.map(({ config }, joined) => ({ ...config, joined })),

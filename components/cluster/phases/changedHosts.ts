@@ -1,3 +1,4 @@
+import { pausedWorkers } from "../../../config/pools";
 import { nextRecord } from "../../machines/machineRecord";
 import { revealed } from "../../pulumi/markedSecrets";
 import { kindOf, stepResource } from "../../pulumi/resourceNames";
@@ -26,18 +27,18 @@ export async function changedHosts(run: Run, checked: CheckedState): Promise<Cha
     return [...hosts.values(), ...withDeletes(run, checked).filter(({ name }) => !hosts.has(name))];
 }
 
-/** The hosts that leave, and those that lose a step such as `drain`. No delete connects to a lost one. */
+/** The hosts that leave, and those that lose a step such as `drain`. No delete connects to a lost or paused one. */
 function withDeletes(run: Run, { previous }: CheckedState): ChangedHost[] {
     const { plan, inputs } = run;
     const registered = new Set(run.namesSoFar());
     const deleted = previous.steps.filter(
         ({ name, outputs }) => outputs.delete && !registered.has(`${inputs.name}-${name}`),
     );
-    const lost = new Set([...plan.lost, ...plan.lostLoadBalancers].map(({ name }) => name));
+    const away = new Set([...plan.lost, ...plan.lostLoadBalancers, ...pausedWorkers(plan)].map(({ name }) => name));
     return [...previous.hosts.keys()].flatMap((name) => {
         const step = deleted.find((one) => one.name.startsWith(`${name}-`) && kindOf(one.name, name));
         const connection = revealed(step?.outputs.connection) as Connection | undefined;
-        return connection && !lost.has(name) ? [{ name, steps: [], connection }] : [];
+        return connection && !away.has(name) ? [{ name, steps: [], connection }] : [];
     });
 }
 

@@ -5,6 +5,7 @@ import type { NodeObject } from "../../workloads/objects";
 import { parseRecord } from "../../workloads/readiness";
 import { type DueRollouts, RolloutWaits } from "../../workloads/rolloutWaits";
 import { WorkloadWatch } from "../../workloads/workloadWatch";
+import { reachedFoundations } from "../checks/pausedWorkers";
 import { type ChangeRecord, leavingNodes } from "../previousCluster";
 import type { CheckedState, Run } from "../run";
 import { type ChangedHost, changedHosts, hostsThatMustWork } from "./changedHosts";
@@ -62,7 +63,8 @@ async function record(run: Run, checked: CheckedState): Promise<RecordedChanges>
         const aliases = [{ name: `${run.inputs.name}-${formerChangeRecord}${suffix}` }];
         return new pulumi.Stash(`${run.inputs.name}-changes${suffix}`, { input }, { parent: run.cluster, aliases });
     };
-    const next: ChangeRecord = { attempt, leaving: leaving.sort(), hosts: mustWork };
+    const from = reachedFoundations(previous);
+    const next: ChangeRecord = { attempt, leaving: leaving.sort(), hosts: mustWork, ...(from && { from }) };
     const saved = save("", isNew ? next : last);
     const isSaved = isNew && (await work.saved<ChangeRecord>(saved))?.attempt === attempt;
     return {

@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { commandLine } from "../../../config/commandLine";
+import { pausedWorkers } from "../../../config/pools";
 import { masked } from "../../../config/validation/secrets";
 import { lacksNetwork } from "../../hostReport/advice";
 import { type ClusterStatus, type HostStatus, isReady } from "../../hostReport/clusterStatus";
@@ -28,7 +29,7 @@ const shown = 10;
 export async function checkLast(run: Run, previous: PreviousCluster, { recorded }: Changes): Promise<void> {
     const { plan, inputs, cluster } = run;
     const { hosts, mustWork } = await recorded;
-    const leftOut = await withoutTheirSteps(hosts);
+    const leftOut = new Set([...(await withoutTheirSteps(hosts)), ...pausedWorkers(plan).map(({ name }) => name)]);
     const changed = hosts.map(({ name }) => name).filter((name) => !leftOut.has(name));
     const awaited = new Set(mustWork.filter((name) => !leftOut.has(name)));
     if (changed.length + awaited.size === 0) {
@@ -138,12 +139,12 @@ class Demands {
 }
 
 /** The names of the hosts of which --target or --exclude has left out a step. */
-async function withoutTheirSteps(hosts: ChangedHost[]): Promise<Set<string>> {
+async function withoutTheirSteps(hosts: ChangedHost[]): Promise<string[]> {
     const steps = hosts.flatMap((host) => host.steps).filter(({ step }) => step === "node");
     const hasRun = await Promise.all(
         steps.map(async ({ resource, update }) => (await resolved(resource.update)) === update),
     );
-    return new Set(steps.filter((_, index) => !hasRun[index]).map(({ host }) => host));
+    return steps.filter((_, index) => !hasRun[index]).map(({ host }) => host);
 }
 
 type NamedFinding = Finding & { name: string };
@@ -152,6 +153,7 @@ function findingsOf(status: ClusterStatus, leaving: { name: string }[]): NamedFi
     const stays = (name: string): boolean => !leaving.some((host) => host.name === name);
     const known = {
         ...status,
+        hosts: status.hosts.filter(({ paused }) => !paused), // the run has named them at its start
         unknownNodes: status.unknownNodes.filter(stays),
         unknownMembers: status.unknownMembers.filter(stays),
     };

@@ -1,13 +1,14 @@
 import type { ClusterPlan } from "../../../config/clusterPlan";
+import { activeWorkers } from "../../../config/pools";
 import type { DueRollouts } from "../../workloads/rolloutWaits";
+import { isDue } from "../maintenanceProgress";
 import { outdatedNodes, type PreviousCluster } from "../previousCluster";
 import { maintenanceOrder } from "./maintenanceOrder";
-import { isDue } from "./maintenanceProgress";
 
 /** Finds the nodes that stay, and that this run drains. */
 export function dueRollouts(plan: ClusterPlan, previous: PreviousCluster): DueRollouts {
     const { reports, changes } = previous;
-    const { kubernetesVersion: version, masters, workers, maintenance } = plan;
+    const { kubernetesVersion: version, masters, maintenance } = plan;
     const rollout = (name: string, due: { name: string }[]): DueRollouts["upgrade"] => ({
         name,
         nodes: due.map((host) => host.name),
@@ -18,7 +19,7 @@ export function dueRollouts(plan: ClusterPlan, previous: PreviousCluster): DueRo
               group.hosts.filter((host) => isDue(host, maintenance.generation, { reports })),
           )
         : [];
-    const adopted = [...masters.filter(({ adopt }) => adopt), ...workers].filter(
+    const adopted = [...masters.filter(({ adopt }) => adopt), ...activeWorkers(plan)].filter(
         ({ name }) => !reports.has(`${name}-containerd`),
     );
     return {

@@ -76,19 +76,24 @@ async function isExcluded(
 function inWords(name: string, { failed, failedAt }: Failure, { plan }: Run, { previous }: CheckedState): string {
     const stays = sshEndpoints(plan).has(name);
     const ways = mayBeLost(failedAt)
-        ? waysOut(stays, previous.hosts.has(name))
+        ? waysOut(
+              stays,
+              previous.hosts.has(name),
+              plan.workers.some((worker) => worker.name === name),
+          )
         : stays
           ? `correct its login; '${commandLine("check", name)}' tries it. Then run 'pulumi up' again`
           : "a host leaves with the login of the last run. Put its entry back, run 'pulumi up' with the login that works, then remove the entry";
     return `${name} ${failedAtInWords(failedAt)}: ${failed}\n  what to do: ${ways}`;
 }
 
-function waysOut(stays: boolean, isSetUp: boolean): string {
+function waysOut(stays: boolean, isSetUp: boolean, isWorker: boolean): string {
+    const pause = isWorker ? " To go on without it for now, set 'paused: true' on it." : "";
     if (!isSetUp) {
-        return "switch it on, correct its 'host' and its host key, or remove its entry. Then run 'pulumi up' again";
+        return `switch it on, correct its 'host' and its host key, or remove its entry.${pause} Then run 'pulumi up' again`;
     }
     const lost = stays
         ? "set 'lost: true' on it"
         : "put its entry back with 'lost: true', and delete it after that run";
-    return `switch it on${stays ? "" : ", so that it can leave"}. If it will not come back, was reinstalled or has another address, ${lost}. Then run 'pulumi up' again`;
+    return `switch it on${stays ? "" : ", so that it can leave"}.${pause} If it will not come back, was reinstalled or has another address, ${lost}. Then run 'pulumi up' again`;
 }

@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { pausedWorkers } from "../../../config/pools";
 import { fingerprint, type HostKey, parseHostKey } from "../../../config/schema/hostKey";
 import { Machine } from "../../machines/machine";
 import { needsNewHostKey, notKnown } from "../../machines/machineRecord";
@@ -10,8 +11,11 @@ import type { CheckedState, Run } from "../run";
 /** Returns the machines by the names of their hosts. The host keys that are trusted on first use come from their records. */
 export function createMachines(run: Run): Map<string, Machine> {
     const { inputs, work } = run;
+    const paused = new Set(pausedWorkers(run.plan).map(({ name }) => name));
     inputs.access.firstUse.readFrom((owner, to) =>
-        run.afterChecks(async (checked) => recordedKey(owner, checked) ?? readKey(owner, to, run)),
+        run.afterChecks(
+            async (checked) => recordedKey(owner, checked) ?? (paused.has(owner) ? undefined : readKey(owner, to, run)),
+        ),
     );
     return new Map(
         hostsWithMachines(inputs).map(({ name }, index) => {

@@ -1,8 +1,8 @@
 import type { ClusterPlan } from "../../../config/clusterPlan";
 import type { MaintenanceConfig } from "../../../config/schema/maintenance";
+import { isDue, type Progress } from "../maintenanceProgress";
 import { someNames } from "../someNames";
 import { maintenanceOrder } from "./maintenanceOrder";
-import { isDue, type Progress } from "./maintenanceProgress";
 
 export interface MaintenanceWords {
     /** What the round does, and in which order. */

@@ -1,4 +1,5 @@
 import type { ClusterPlan } from "../../../config/clusterPlan";
+import { activeWorkers, pausedWorkers } from "../../../config/pools";
 import type { LoadBalancerConfig } from "../../../config/schema/cluster";
 import { type SshEndpoint, sshEndpoints } from "../../../config/ssh/sshEndpoint";
 import type { Role } from "../../hostFiles/hostSettings";
@@ -17,7 +18,8 @@ export interface Group {
  * come last, so that no drain depends on one that is down.
  */
 export function maintenanceOrder(plan: ClusterPlan): Group[] {
-    const { etcdHosts, masters, workers, loadBalancers, upgrade } = plan;
+    const { etcdHosts, masters, loadBalancers, upgrade } = plan;
+    const workers = activeWorkers(plan);
     const endpoints = sshEndpoints(plan);
     const placed = (hosts: { name: string }[], role: Role): MaintainedHost[] =>
         byName(hosts.map((config) => ({ config }))).map(({ config: { name } }) => ({
@@ -31,7 +33,10 @@ export function maintenanceOrder(plan: ClusterPlan): Group[] {
         placed(workers, "worker"),
     ];
     const shared = [...ofEtcd, ...ofMasters, ...ofWorkers].flatMap(({ loadBalancer }) => loadBalancer ?? []);
-    const dedicated = loadBalancers.filter((one) => !shared.includes(one));
+    // The turn of a load balancer would reboot a paused worker on its machine.
+    const isPaused = (one: LoadBalancerConfig): boolean =>
+        pausedWorkers(plan).some(({ name }) => isOn(one, name, endpoints));
+    const dedicated = loadBalancers.filter((one) => !shared.includes(one) && !isPaused(one));
     return [
         { hosts: ofEtcd, size: 1 },
         { hosts: ofMasters, size: 1 },

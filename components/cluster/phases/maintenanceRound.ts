@@ -7,10 +7,10 @@ import { ClusterNode } from "../../nodes/node";
 import { inBatches } from "../../nodes/rollout";
 import type { Host } from "../../ssh/host";
 import type { HostStep } from "../../ssh/hostStep";
+import { latestRound, type Progress, patchedIn } from "../maintenanceProgress";
 import type { Run } from "../run";
 import { maintenanceInWords } from "./maintenanceInWords";
 import { maintenanceOrder } from "./maintenanceOrder";
-import { latestRound, type Progress, patchedIn } from "./maintenanceProgress";
 
 /** The component of a node, an etcd member or a load balancer. */
 type HostComponent = pulumi.Resource & { host: Host; config: { name: string } };

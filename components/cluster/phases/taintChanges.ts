@@ -7,8 +7,9 @@ type WithNodes = Pick<ClusterConfig, "masters" | "workers" | "pools">;
 
 /** Compares the configured taints with those of the last run, not with the Nodes: one that somebody has removed there must not return. */
 export function taintRecord(config: WithNodes, { taints: last, applied, joined }: PreviousCluster): TaintRecord {
-    const wanted = taintsByNode(config);
     const former = last?.wanted ?? (applied ? taintsByNode(applied.config) : {});
+    const kept = (config.workers ?? []).filter(({ name, paused }) => paused && former[name]);
+    const wanted = { ...taintsByNode(config), ...Object.fromEntries(kept.map(({ name }) => [name, former[name]])) };
     const unapplied = last && last.change !== last.applied ? last.changed : {};
     const changed = Object.entries(wanted).flatMap(([node, now]): [string, string[]][] => {
         const before = former[node] ?? now;

@@ -1,5 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../../config/clusterPlan";
+import { activeWorkers } from "../../../config/pools";
 import type { ClusterContext, ClusterStepArgs } from "../../nodes/clusterContext";
 import { forgettingFormer } from "../../nodes/lostHost";
 import { allAtOnce, inBatches, type Rollout } from "../../nodes/rollout";
@@ -13,7 +14,7 @@ export function prepareWorkers(
     { forNewDisks }: { forNewDisks: ClusterStepArgs },
     opts: pulumi.ComponentResourceOptions,
 ): Worker[] {
-    return context.plan.workers.map(
+    return activeWorkers(context.plan).map(
         (host) => new Worker({ ...context, host, forgetFormer: forgettingFormer(host.name, forNewDisks) }, opts),
     );
 }

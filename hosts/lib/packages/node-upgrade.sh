@@ -83,7 +83,8 @@ refuse_unsupported_upgrade() {
   ! is_way_back "$from" "$to" \
     || die "this node runs Kubernetes $from, and the configuration says $to: only a master can go back, and only while another one still runs $to" \
       "set kubernetesVersion to $from"
-  ! steps_over_minor "$from" "$to" \
+  # A worker that was paused catches up at once: kubeadm only gives it the cluster's settings for kubelet.
+  ! steps_over_minor "$from" "$to" || { [ "$ROLE" = worker ] && [ $(($(minor_of "$to") - $(minor_of "$from"))) -le 3 ]; } \
     || die "this node runs Kubernetes $from, and the configuration says $to: Kubernetes must be upgraded one minor version at a time" \
       "set kubernetesVersion to a release of 1.$(($(minor_of "$from") + 1)) first"
   refuse_cgroup_v1

@@ -1,9 +1,9 @@
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
 import { judgePlan } from "../../../cli/checkPlan/judgement";
+import { latestRound, type Progress } from "../../../components/cluster/maintenanceProgress";
 import { maintenanceInWords } from "../../../components/cluster/phases/maintenanceInWords";
 import { maintenanceOrder } from "../../../components/cluster/phases/maintenanceOrder";
-import { latestRound, type Progress } from "../../../components/cluster/phases/maintenanceProgress";
 import { clusterType } from "../../../components/pulumi/clusterTypes";
 import { revealed } from "../../../components/pulumi/markedSecrets";
 import { nameInUrn } from "../../../components/pulumi/nameInUrn";

@@ -1,5 +1,5 @@
-import type { MaintainedHost } from "../../hostFiles/maintenanceSettings";
-import type { HostStepName, Role } from "../../pulumi/steps";
+import type { MaintainedHost } from "../hostFiles/maintenanceSettings";
+import type { HostStepName, Role } from "../pulumi/steps";
 
 /** What the state knows of the rounds before this run. */
 export interface Progress {

@@ -1,0 +1,97 @@
+import * as pulumi from "@pulumi/pulumi";
+import { pausedWorkers } from "../../../config/pools";
+import type { NodeConfig } from "../../../config/schema/cluster";
+import type { ClusterContext } from "../../nodes/clusterContext";
+import { NodeComponent } from "../../nodes/nodeComponent";
+import { secretIfAny } from "../../pulumi/keepSecret";
+import { workerType } from "../../pulumi/nodeTypes";
+import { type Kind, kindOf, resourceName, undoSuffix } from "../../pulumi/resourceNames";
+import { type HostStepName, type Step, steps } from "../../pulumi/steps";
+import type { HostStep } from "../../ssh/hostStep";
+import { keepStep } from "../../ssh/keptStep";
+import type { CheckedState, Run } from "../run";
+
+export interface PausedWorker {
+    config: NodeConfig;
+    component: pulumi.Resource;
+    /** The same, as soon as it has its resources. */
+    kept: Promise<pulumi.Resource>;
+    /** Undefined if it has not joined. */
+    joined: Promise<HostStep | undefined>;
+}
+
+/** A later one depends on the earlier ones, as in a worker that is not paused. So its entry can be removed without another run. */
+const order: Kind[] = ["host", "reset", "hold", "node", "leave", "leave-hold", "join"];
+
+/**
+ * Keeps the resources of paused workers exactly as the state has them, and adds none that runs.
+ * @param after what other workers wait for, so that a paused one leaves before that
+ */
+export function keepPausedWorkers(run: Run, context: ClusterContext, after: pulumi.Resource[]): PausedWorker[] {
+    return pausedWorkers(run.plan).map((config) => {
+        const component = new NodeComponent(workerType, `${context.cluster}-${config.name}`, { parent: run.cluster });
+        // The user's CA would have to sign it again otherwise.
+        if (context.pki.given) {
+            context.pki.nodeCertificate(config.name, { parent: component });
+        }
+        const earlier = [...after, ...(run.inputs.sources.get(config.name) ?? [])];
+        const joined = run.afterChecks((checked) => keepResources(config.name, component, earlier, checked, context));
+        return { config, component, joined, kept: run.work.start(joined.then(() => component)) };
+    });
+}
+
+/** Returns the worker's join. */
+function keepResources(
+    worker: string,
+    parent: pulumi.Resource,
+    after: pulumi.Resource[],
+    { previous, paused }: CheckedState,
+    { cluster, plan, wholeCluster }: ClusterContext,
+): HostStep | undefined {
+    // "w1-check-join" may be the join of a host "w1-check".
+    const longer = [...previous.hosts.keys(), ...plan.workers.map(({ name }) => name)].filter((name) =>
+        name.startsWith(`${worker}-`),
+    );
+    const kindOfOwn = (name: string): Kind | undefined =>
+        longer.some((other) => kindOf(name, other)) ? undefined : kindOf(name, worker);
+    for (const name of previous.stashes.filter((one) => ![undefined, "paused"].includes(kindOfOwn(one)))) {
+        new pulumi.Stash(`${cluster}-${name}`, { input: "" }, { parent, ignoreChanges: ["input"] });
+    }
+    const record = paused.get(worker);
+    if (record) {
+        new pulumi.Stash(
+            resourceName(cluster, worker, "paused"),
+            { input: secretIfAny(pulumi.output(record)) },
+            { parent },
+        );
+    }
+
+    const own = previous.steps.flatMap(({ name, type }) => {
+        const kind = kindOfOwn(name);
+        return kind ? [{ name, type, kind, rank: rankOf(kind, name) }] : [];
+    });
+    const kept: HostStep[] = [];
+    let joined: HostStep | undefined;
+    for (const { name, type, kind } of own.sort(
+        (one, other) => one.rank - other.rank || one.name.localeCompare(other.name, "en"),
+    )) {
+        const when = stepOf(kind)?.deletedWith;
+        const deletedWith = when && { join: joined, cluster: wholeCluster }[when];
+        const step = keepStep(`${cluster}-${name}`, type, { parent, deletedWith, dependsOn: [...after, ...kept] });
+        joined = kind === "join" ? step : joined;
+        kept.push(step);
+    }
+    return joined;
+}
+
+function rankOf(kind: Kind, name: string): number {
+    if (order.includes(kind)) {
+        return order.indexOf(kind);
+    }
+    return order.length + (name.endsWith(undoSuffix) ? 0 : kind.endsWith("-hold") ? 2 : 1);
+}
+
+/** A hold has the options of its step. */
+function stepOf(kind: Kind): Step | undefined {
+    return steps[kind.replace(/-hold$/, "").replace(/^leave$/, "node") as HostStepName];
+}

@@ -1,0 +1,65 @@
+# shellcheck shell=bash
+# Updates CoreDNS and kube-proxy on all nodes but the paused ones. Those may lack the new images, and a DaemonSet's rolling update
+# does not get past a node that is off. kubeadm's own manifests come back with the end of the last pause.
+# Source: https://kubernetes.io/docs/tasks/manage-daemon/update-daemon-set/ (OnDelete)
+
+[[ -v lib_paused_nodes ]] && return
+readonly lib_paused_nodes=1
+. "$STEP_LIB/core/comparison.sh"
+. "$STEP_LIB/core/say.sh"
+. "$STEP_LIB/core/wait.sh"
+. "$STEP_LIB/node/kubectl.sh"
+
+# Has a name in each line. It exists only if a worker is paused.
+readonly paused_nodes=/run/kubeadm-ha/paused-nodes
+# Of a pod template that leaves paused nodes out. It changes with the manifest.
+readonly pause_annotation=kubeadm-ha/beside-paused-nodes
+
+in_system() { kube --request-timeout=30s --namespace kube-system "$@"; }
+
+# update_kube_proxy_beside_paused MANIFEST
+update_kube_proxy_beside_paused() {
+  local digest patch
+  digest=$(sha256sum <<<"$1" | cut -c 1-16)
+  patch="{\"spec\":{\"updateStrategy\":{\"type\":\"OnDelete\"},\"template\":{\"metadata\":{\"annotations\":{\"$pause_annotation\":\"$digest\"}}}}}"
+  { document ConfigMap <<<"$1" | run in_system replace --filename - \
+    && document DaemonSet <<<"$1" | kubectl patch --local --filename - --type merge --patch "$patch" --output json | run in_system replace --filename -; } \
+    || die "kube-proxy could not be updated"
+  replace_kube_proxies "$digest"
+}
+
+# Prints "NODE POD True|False DIGEST" for each pod of kube-proxy on a node that is not paused.
+kube_proxies() {
+  in_system get pods --selector k8s-app=kube-proxy --output \
+    "jsonpath={range .items[*]}{.spec.nodeName} {.metadata.name} {.status.conditions[?(@.type==\"Ready\")].status} {.metadata.annotations.$pause_annotation}{\"\\n\"}{end}" \
+    | awk 'NR == FNR { paused[$1]; next } !($1 in paused)' "$paused_nodes" -
+}
+
+# replace_kube_proxies DIGEST: replaces a tenth of the pods at a time. A node keeps its rules meanwhile.
+replace_kube_proxies() {
+  local pods batch
+  while true; do
+    pods=$(kube_proxies 2>>"$STEP_LOG") || die "the pods of kube-proxy cannot be read from the API server at $ENDPOINT"
+    batch=$(awk -v digest="$1" -v size=$((($(wc -l <<<"$pods") + 9) / 10)) 'NF && $4 != digest && count++ < size' <<<"$pods")
+    [ -n "$batch" ] || return 0
+    # shellcheck disable=SC2046  # one word for each pod
+    run in_system delete pods --wait=false $(cut -d' ' -f2 <<<"$batch") || die "the pods of kube-proxy could not be deleted"
+    within 180 have_new_kube_proxy "$1" "$(cut -d' ' -f1 <<<"$batch")" \
+      || die "the new kube-proxy does not become ready on $(cut -d' ' -f1 <<<"$batch" | paste -sd ' ')" \
+        "if a worker is off, set 'paused: true' on it; else 'kubectl --namespace kube-system describe pods --selector k8s-app=kube-proxy' says why: correct that, then run 'pulumi up' again"
+  done
+}
+
+# have_new_kube_proxy DIGEST NODES
+have_new_kube_proxy() {
+  local ready
+  ready=$(kube_proxies | awk -v digest="$1" '$3 == "True" && $4 == digest { print $1 }') && ! grep -vxFf <(echo "$ready") <<<"$2"
+}
+
+keep_coredns_off_paused() {
+  local terms
+  terms="[{\"matchExpressions\":[{\"key\":\"kubernetes.io/hostname\",\"operator\":\"NotIn\",\"values\":[$(sed 's/.*/"&"/' "$paused_nodes" | paste -sd ,)]}]}]"
+  run in_system patch deployment coredns --patch "{\"spec\":{\"template\":{\"metadata\":{\"annotations\":{\"$pause_annotation\":\"yes\"}},
+    \"spec\":{\"affinity\":{\"nodeAffinity\":{\"requiredDuringSchedulingIgnoredDuringExecution\":{\"nodeSelectorTerms\":$terms}}}}}}}" \
+    || die "CoreDNS could not be kept off the paused workers"
+}
