@@ -94,7 +94,7 @@ check_disk_of_etcd() {
   done
   rm -f "$file" 2>/dev/null || true
   if [ "$i" != 100 ]; then
-    finding red "etcd could not write to $folder: $(sed -n '$s/.*: //p' "$STEP_LOG")" "see 'df' and 'dmesg' on this host"
+    finding red "etcd could not write to $folder: $(sed -n '$s/.*: //p' "$STEP_LOG")" "free space if 'df -h $folder' on this host shows none; else 'dmesg' there says why: repair or replace the disk"
     return
   fi
   slow=$(printf '%s\n' "${times[@]}" | sort --numeric-sort | sed -n 99p)

@@ -30,7 +30,7 @@ refuse_missing_tools() {
 }
 
 # Without this, etcdctl would start a container.
-refuse_stopped_etcd() { etcd_runs || die "etcd does not run on this host" "look at its container: crictl ps --all --name etcd"; }
+refuse_stopped_etcd() { etcd_runs || die "etcd does not run on this host" "$(see_log etcd)"; }
 
 tell_nodes() {
   local label=node-role.kubernetes.io/control-plane
@@ -40,7 +40,7 @@ tell_nodes() {
     && kube_here get nodes --selector "!$label" --output jsonpath="${of/ROLE/worker}"
 }
 
-unreadable() { die "the API server does not answer with $kubernetes/admin.conf: $(tail -n 1 "$STEP_LOG")" "repair the cluster first"; }
+unreadable() { die "the API server does not answer with $kubernetes/admin.conf: $(tail -n 1 "$STEP_LOG")" "$(see_log kube-apiserver)"; }
 
 read_cluster() {
   [ -s "$api_server_manifest" ] || die "this host is not a master that kubeadm created: $api_server_manifest is missing" "name a master with --from"

@@ -59,7 +59,7 @@ if [ "$action" = keep ]; then
 fi
 receive_init_settings
 refuse_other_init_host
-[ "$action" = adopt ] || die "this host is no longer the master that was inspected" "check its address, and look at /etc/kubernetes on it"
+[ "$action" = adopt ] || die "this host is no longer the master that was inspected" "correct its 'host', or restore /etc/kubernetes on it; then run 'pulumi up' again"
 trap 'remove_identity && rm -rf "$new_pki"' EXIT
 receive_files
 mend_master

@@ -32,7 +32,7 @@ check() {
   if [ "$status" != 0 ]; then explain_unreachable "$endpoint" "$status" "$answer"; fi
   condition=$(condition_of "$answer" "$endpoint")
   refuse_alarm "$condition"
-  [ "$condition" = healthy ] || die "etcd at $endpoint is not healthy: $answer" "check whether its members have a leader"
+  [ "$condition" = healthy ] || die "etcd at $endpoint is not healthy: $answer" "its members need a leader: start those that are down, then run 'pulumi up' again"
   answer=$(read_a_key "$endpoint") || die "etcd at $endpoint does not let the client certificate's user read: $answer" \
     "give that user (the certificate's common name) a role that may read and write all keys"
 }

@@ -22,7 +22,7 @@ finish() {
 # kubelet would start the API server again, and kill a member that fails its liveness probe for two minutes.
 stop_kubelet() { run systemctl stop kubelet || die "kubelet could not be stopped"; }
 
-start_kubelet() { run systemctl start kubelet || die "kubelet does not start" "look at 'journalctl -u kubelet' on this host"; }
+start_kubelet() { run systemctl start kubelet || die "kubelet does not start" "$(see_journal kubelet)"; }
 
 hand_over() { move_leadership_away || die "etcd's leadership could not be handed over"; }
 
@@ -39,7 +39,7 @@ keeps_quorum_in_restart() { [ "$(voters 'healthy|alarm' | wc -l)" -gt "$(quorum_
 # The API server of a master is the only client of its member.
 move_clients_of_master() {
   within 60 other_api_servers_ready \
-    || die "the API server of $unready is not ready, and this host's would be down as well" "see 'crictl ps -a' on that host, then run the same command again"
+    || die "the API server of $unready is not ready, and this host's would be down as well" "$(bring_back "$unready"); $then_repeat"
   say "stops its API server while its etcd pauses"
   start_guard
   stop_kubelet

@@ -69,7 +69,7 @@ refuse_too_few_masters() {
   needed=$(quorum_of "$members")
   [ "$healthy" -lt "$needed" ] || return 0
   die "without $(departing | sed -n 's/^master \([^ ]*\).*/\1/p' | paste -sd ' ') etcd would lose its quorum: of the $members masters that stay, $healthy are healthy and $needed are needed (${conditions#; })" \
-    "put the entries back; repair the unhealthy masters${dead:+, or set 'lost: true' on$dead while a quorum of all masters is healthy}; then run 'pulumi up' again"
+    "put the entries back; repair the unhealthy masters as 'npx kubeadm-ha status' advises${dead:+, or set 'lost: true' on$dead while a quorum of all masters is healthy}; then run 'pulumi up' again"
 }
 
 # A new load balancer of an existing cluster forwards to the master that initialized it. Adds the other masters, so that the

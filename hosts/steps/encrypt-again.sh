@@ -47,7 +47,7 @@ encrypt() {
     say "writes $1 in $(wc -l <<<"$namespaces") namespaces again with the present key"
     for namespace in $namespaces; do write_again "$1" "$namespace"; done
   done
-  die "some $1 are still written with a previous key, in the namespaces $(paste -sd ' ' <<<"$namespaces")" "look at $STEP_LOG on this host for the reason, then run 'pulumi up' again"
+  die "some $1 are still written with a previous key, in the namespaces $(paste -sd ' ' <<<"$namespaces")" "$STEP_LOG on this host says what refuses the writes, such as an admission webhook; fix that, then run 'pulumi up' again"
 }
 
 receive_files

@@ -31,7 +31,7 @@ refuse_unsafe_change() {
     conditions+="; $endpoint $(format_condition "$condition")"
   done <"$wanted"
   [ "$healthy" -ge "$(quorum_of "$members")" ] || die "etcd would lose its quorum: of the $members members that stay, $healthy are healthy (${conditions#; })" \
-    "put the entries back under etcd.hosts and repair the unhealthy members, then run 'pulumi up' again"
+    "put the entries back under etcd.hosts and repair the unhealthy members as 'npx kubeadm-ha status' advises, then run 'pulumi up' again"
   for endpoint in $(endpoints_in_use | grep -vxFf "$wanted" | grep -vxFf "$lost"); do
     case $(condition_at "$endpoint") in
       slow) refuse_slow_member "the member at $endpoint, which should leave etcd," ;;

@@ -110,6 +110,6 @@ run systemctl enable kubeadm-ha-load-balancer kubeadm-ha-health-check
 if systemctl --quiet is-active kubeadm-ha-load-balancer; then
   run systemctl restart kubeadm-ha-health-check
   steady 2 systemctl --quiet is-active kubeadm-ha-health-check || die "the health check of the load balancer does not start" \
-    "look at 'journalctl -u kubeadm-ha-health-check' on this host; in a container, systemd needs nesting for its sandbox"
+    "$(see_journal kubeadm-ha-health-check); in a container, systemd needs nesting for its sandbox"
 fi
 say "nginx is installed"

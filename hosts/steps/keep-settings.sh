@@ -11,7 +11,7 @@ set -euo pipefail
 receive_files
 . /run/kubeadm-ha/restore.conf
 for key in $KEYS; do
-  grep -qxF "$key" <<<"$(keys_in "$encryption")" || die "the snapshot $SNAPSHOT is encrypted with $key, which the cluster no longer has" "choose a newer one"
+  grep -qxF "$key" <<<"$(keys_in "$encryption")" || die "the snapshot $SNAPSHOT is encrypted with $key, which the cluster no longer has" "choose a newer one: $see_snapshots"
 done
 if are_settings_kept "$UNFINISHED" "$SNAPSHOT"; then
   say "has saved the cluster's settings already"

@@ -17,7 +17,7 @@ if [ -n "$phase" ]; then
   [ "$phase" != begun ] || die "the patches of this host have not finished" "run 'pulumi up' without --target"
   if ! is_patched; then
     start_services
-    die "this host has not rebooted" "look at 'journalctl -u $reboot_unit' on it, and reboot it; then run 'pulumi up' again"
+    die "this host has not rebooted" "reboot it with 'systemctl reboot', then run 'pulumi up' again; 'journalctl -u $reboot_unit' on it says why it has not"
   fi
   return_to_service
   say "is back in service"

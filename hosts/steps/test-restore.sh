@@ -24,14 +24,14 @@ get_newest_snapshot() {
   if has_store; then
     . "$store_settings"
     name=$(stored_snapshots | tail -n 1 | cut -d' ' -f1)
-    [ -n "$name" ] || die "the bucket $S3_BUCKET has no snapshot" "take one with 'npm run snapshot'"
+    [ -n "$name" ] || die "the bucket $S3_BUCKET has no snapshot" "take one with 'npx kubeadm-ha snapshot'"
     stored=yes
     fetch_snapshot "$name" "$test_folder"
     return
   fi
   name=$(newest_first '[0-9]*' | head -n 1)
   name=$(basename "${name%.db}")
-  [ -n "$name" ] || die "this host has no snapshot" "take one with 'npm run snapshot'"
+  [ -n "$name" ] || die "this host has no snapshot" "take one with 'npx kubeadm-ha snapshot'"
   (umask 077 && mkdir -p "$test_folder")
   cp "$snapshots/$name".{db,conf} "$test_folder"
 }

@@ -65,7 +65,7 @@ device=$(sed -n "s|^ *$address/32 dev ||p" "$keepalived_conf.new")
 refuse_red "$(check_network "$address" "$device" "$own_address" "${others[@]}")"
 command -v keepalived >/dev/null || install_service_packages keepalived
 mistakes=$(mistakes_in "$keepalived_conf.new")
-[ -z "$mistakes" ] || die "keepalived does not accept $keepalived_conf.new: $mistakes" "look at that file on this host"
+[ -z "$mistakes" ] || die "keepalived does not accept $keepalived_conf.new: $mistakes" "correct the settings under virtualIp, or upgrade keepalived on this host if it lacks a keyword; then run 'pulumi up' again"
 holder=$(holder_of "$address" "$port" "$device" "${others[@]}")
 [ "$holder" != other ] || leads_to_this_cluster || die "another machine has the virtual IP address $address" \
   "set virtualIp.address to an unused address. A load balancer that you replace still has it: see 'Change the endpoint' in docs/load-balancer.md"

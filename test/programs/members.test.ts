@@ -7,7 +7,7 @@ import { LoopbackEtcd } from "../support/loopbackEtcd";
 describe("members of a real etcd", function () {
     this.timeout(300_000);
 
-    const namesTheWayOut = /alarm NOSPACE.*\nrun 'npm run defragment', or raise quota-backend-bytes/;
+    const namesTheWayOut = /alarm NOSPACE.*\nrun 'npx kubeadm-ha defragment', or raise quota-backend-bytes/;
     let host: HostFolder;
     let etcd: LoopbackEtcd;
 

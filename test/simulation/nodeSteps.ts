@@ -146,7 +146,7 @@ export const nodeSteps: Record<string, (step: Step, ...args: string[]) => Promis
         } else if (membership === "unregistered") {
             throw new StepFailure(
                 "the cluster has no Node of this host",
-                "run 'systemctl restart kubelet' on this host",
+                "run 'npx kubeadm-ha repair', which creates the Node again; then run 'pulumi up'",
             );
         } else if (/removed/.test(membership)) {
             throw new StepFailure("the cluster has removed this host", rejoin);

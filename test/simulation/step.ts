@@ -132,7 +132,10 @@ export class Step {
             (name) => name !== this.disk.node && !this.cluster.runningMembers().includes(name),
         );
         if (dead) {
-            throw new StepFailure(`the etcd member of ${dead} does not answer`, "start it, then run 'pulumi up' again");
+            throw new StepFailure(
+                `the etcd member of ${dead} does not answer`,
+                `switch ${dead} on, or run 'npx kubeadm-ha repair ${dead}' if it is on; then run the same command again`,
+            );
         }
     }
 

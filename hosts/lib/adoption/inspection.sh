@@ -83,7 +83,7 @@ refuse_expired() {
 refuse_other_version() {
   local part version
   for part in kubelet kubeadm 'API server'; do
-    version=$(version_of "$part") || die "the version of the $part on this host cannot be read" "check that it runs; look at 'journalctl -u kubelet' on this host"
+    version=$(version_of "$part") || die "the version of the $part on this host cannot be read" "start it; if it does not run, $(see_journal kubelet)"
     [ "$version" = "v$KUBERNETES_VERSION" ] || die "the $part of this host is $version, and the configuration says $KUBERNETES_VERSION" \
       "set kubernetesVersion to the running version, or first upgrade with kubeadm itself (kubernetes.io, Upgrading kubeadm clusters)"
   done
@@ -129,7 +129,7 @@ judge_nodes() {
       continue
     fi
     if [ "$kind" != master ]; then workers+=("$name"); fi
-    [ "$ready" = True ] || die "node $name is not Ready" "repair it first, or, if it is a worker, remove it from the configuration for now"
+    [ "$ready" = True ] || die "node $name is not Ready" "'kubectl describe node $name' says why: fix that, or, if it is a worker, remove it from the configuration for now; then run 'pulumi up' again"
     [[ $runtime == containerd://* ]] || die "node $name runs its containers with ${runtime%%:*}, and kubeadm-ha needs containerd" \
       "change its container runtime first (kubernetes.io, Changing the Container Runtime on a Node), or remove the node from the configuration"
     [[ $runtime != containerd://[01].* || $CONTAINERD_UPGRADE == yes ]] || die "node $name runs ${runtime/:\/\// }, which is too old: this program needs containerd 2.0 or newer" \
@@ -139,8 +139,8 @@ judge_nodes() {
 }
 
 refuse_unhealthy_etcd() {
-  probe_members || die "etcd does not answer" "look at its container on this host: crictl ps --name etcd"
-  await_healthy_members 0 || die "the etcd member of $(voter_names dead) does not answer" "start it, or remove it from etcd, first"
+  probe_members || die "etcd does not answer" "$(see_log etcd)"
+  await_healthy_members 0 || die "the etcd member of $(voter_names dead) does not answer" "switch its host on, or run 'systemctl restart kubelet' there; if it will not come back, remove it on this host with '$etcdctl_command member remove ID' ('member list' shows the ID); then run 'pulumi up' again"
 }
 
 # Prints the cluster's ClusterConfiguration as a file that kubeadm accepts on this host.

@@ -44,7 +44,7 @@ follow_cas() {
   say "trusts $(cas_in_words)"
   kubelet_certificate_signed || renew_kubelet_certificate
   embed_cas "$kubelet_kubeconfig"
-  run systemctl restart kubelet || die "kubelet does not start" "look at 'journalctl -u kubelet' on this host"
+  run systemctl restart kubelet || die "kubelet does not start" "$(see_journal kubelet)"
   wait_until 120 "kubelet is healthy" kubelet_healthy
   wait_until 180 "the Node is Ready" node_ready
   install -m 0644 "$cluster_ca" "$trusted_ca.new"

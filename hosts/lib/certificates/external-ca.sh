@@ -58,7 +58,7 @@ follow_given_certificate() {
   is_ca_external && [ -n "$(given_changes)" ] || return 0
   say "kubelet gets a new certificate"
   take_up_given
-  run systemctl restart kubelet || die "kubelet does not start" "look at 'journalctl -u kubelet' on this host"
+  run systemctl restart kubelet || die "kubelet does not start" "$(see_journal kubelet)"
   wait_until 120 "kubelet is healthy" kubelet_healthy
   wait_until 180 "the Node is Ready" node_ready
 }

@@ -81,7 +81,7 @@ mend_expired_certificates() {
   wake_runtime
   remove_control_plane_pods
   run systemctl reset-failed kubelet || true
-  run systemctl start kubelet || die "kubelet does not start" "look at 'journalctl -u kubelet' on this host"
+  run systemctl start kubelet || die "kubelet does not start" "$(see_journal kubelet)"
   forget_kept_files
 }
 
@@ -96,7 +96,7 @@ mend_expired_kubelet() {
     install_kubelet_certificate "$(sign_kubelet_certificate)"
   fi
   run systemctl reset-failed kubelet || true
-  run systemctl restart kubelet || die "kubelet does not start" "look at 'journalctl -u kubelet' on this host"
+  run systemctl restart kubelet || die "kubelet does not start" "$(see_journal kubelet)"
 }
 
 # Issues a certificate for kubelet, as in kubeadm's troubleshooting guide; a master has the CA's key. kubelet later

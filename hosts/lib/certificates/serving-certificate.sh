@@ -26,7 +26,7 @@ follow_serving_certificate() {
   [ -e "$given_serving_certificate" ] && ! serving_certificate_lasts || return 0
   say "kubelet gets a new serving certificate"
   place_serving_certificate
-  run systemctl restart kubelet || die "kubelet does not start" "look at 'journalctl -u kubelet' on this host"
+  run systemctl restart kubelet || die "kubelet does not start" "$(see_journal kubelet)"
   wait_until 120 "kubelet is healthy" kubelet_healthy
 }
 

@@ -42,10 +42,10 @@ restart_with_quota() {
 refuse_quota() {
   put_manifest "$kept_manifests/etcd.yaml"
   within 240 steady 5 own_member_serves \
-    || die "etcd serves neither with the configured quota nor with the previous one" "look at 'crictl ps -a' and 'crictl logs' on this host"
+    || die "etcd serves neither with the configured quota nor with the previous one" "$(see_log etcd)"
   end_change manifests
   die "etcd does not serve with the configured quota; the previous one is restored" \
-    "look at etcd's log ('crictl ps -a', 'crictl logs' on this host), correct quota-backend-bytes, then run 'pulumi up' again"
+    "correct quota-backend-bytes, or the error that etcd has written to /var/log/pods/kube-system_etcd-*/etcd on this host; then run 'pulumi up' again"
 }
 
 # with_quota QUOTA: sets it in the manifest on stdin. kubeadm puts a new argument last, too, so `maintain` finds no change.

@@ -24,7 +24,7 @@ keep_settings() {
   rm -rf "$new"
   (umask 077 && mkdir -p "$new")
   { present_objects >"$new/objects.yaml" 2>>"$STEP_LOG" && list_nodes >"$new/nodes" && list_volumes >"$new/volumes" && list_former_endpoints >"$new/former-endpoints"; } \
-    || die "the API server does not answer, so the cluster's present settings cannot be saved" "look at 'crictl ps -a' on this host"
+    || die "the API server does not answer, so the cluster's present settings cannot be saved" "$(repair_this_host kube-apiserver)"
   if [ "$1" = yes ] && [ -s "$kept_settings/nodes" ]; then sort --unique --output "$new/nodes" "$new/nodes" "$kept_settings/nodes"; fi
   : >"$new/complete"
   write_out_files "$new"

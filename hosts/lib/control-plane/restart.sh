@@ -18,7 +18,7 @@ refuse_while_others_are_ill() {
   [ "$ETCD" != stacked ] || (refuse_while_other_members_are_dead) || exit 1
   within 120 others_ready || {
     ill=$(other_masters | sed -n 's/ \(False\|Unknown\)$//p' | paste -sd ' ')
-    die "the master ${ill:-(unknown)} is not Ready, and this one would be down as well" "repair it first: look at its kubelet; then run 'pulumi up' again"
+    die "the master ${ill:-(unknown)} is not Ready, and this one would be down as well" "$(bring_back "$ill"); $then_repeat"
   }
 }
 
@@ -72,6 +72,6 @@ restart_control_plane() {
   run systemctl stop kubelet
   remove_static_pods
   "$@"
-  run systemctl start kubelet || die "kubelet does not start" "look at 'journalctl -u kubelet' on this host"
+  run systemctl start kubelet || die "kubelet does not start" "$(see_journal kubelet)"
   forget_kept_files
 }

@@ -136,7 +136,7 @@ refuse_manifests() {
   words=$(words_of "$ill" && stale_pods 2>>"$STEP_LOG" | sed 's/$/: no container runs with the image and the arguments of its manifest/')
   say "its control plane does not become healthy; restores the previous manifests"
   roll_back manifests || die "the control plane is healthy neither with $1 nor with the previous manifests" \
-    "look at 'crictl ps -a' and 'crictl logs' on this host"
+    "$(see_log "$(head -n 1 <<<"${ill:-kube-apiserver}")")"
   log_line "last lines of the containers' logs:"$'\n'"$words"
   die "the control plane does not become healthy with $1 (look at: $(paste -sd ' ' <<<"${ill:-all of it}")); the previous manifests are restored, and no other master was changed" "$2"
 }

@@ -43,6 +43,28 @@ die() {
   exit 1
 }
 
+# Parts of advice. Many functions serve `pulumi up` and other commands, so these do not name the one that has failed.
+readonly then_repeat="then run the same command again"
+readonly see_snapshots="'npx kubeadm-ha snapshot --list' shows all"
+
+# see_journal UNIT
+see_journal() { echo "'journalctl -u $1' on this host says why; fix that, $then_repeat"; }
+
+# log_command CONTAINER: reads the log of a static pod without an API server, also if the container has ended.
+log_command() { echo "'crictl logs --tail 20 \$(crictl ps --all --name $1 --latest --quiet)'"; }
+
+# see_log CONTAINER [HOST]
+see_log() { echo "$(log_command "$1") on ${2:-this host} says why; fix that, $then_repeat"; }
+
+# repair_command HOSTS: only for hosts that have joined. Without names, it rebuilds no etcd member.
+repair_command() { echo "'npx kubeadm-ha repair${1:+ $1}'"; }
+
+# bring_back HOSTS: for hosts that may be off, or whose services have stopped.
+bring_back() { echo "switch ${1:-the host} on, or run $(repair_command "$1") if it is on"; }
+
+# For a static pod of this host that was down before the step.
+repair_this_host() { echo "run $(repair_command "$(host_name)"), $then_repeat; if that does not help, $(log_command "$1") on this host says why"; }
+
 # Runs a command and writes its output to the log.
 run() {
   log_line "\$ $*"

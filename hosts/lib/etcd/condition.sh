@@ -9,7 +9,9 @@
 readonly lib_condition=1
 . "$STEP_LIB/core/say.sh"
 
-readonly if_full="run 'npm run defragment', or raise quota-backend-bytes (see docs/operations/etcd.md); then run 'pulumi up' again"
+readonly if_full="run 'npx kubeadm-ha defragment', or raise quota-backend-bytes (see docs/operations/etcd.md); then run 'pulumi up' again"
+# How the user runs etcdctl on the host of a member: hosts have it only in etcd's image.
+readonly etcdctl_command="crictl exec \$(crictl ps --name etcd --latest --quiet) etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/healthcheck-client.crt --key /etc/kubernetes/pki/etcd/healthcheck-client.key"
 # NOSPACE in steps that end this alarm.
 accepted_alarm=''
 
@@ -62,10 +64,10 @@ refuse_alarm() {
   [[ $1 =~ alarm:([A-Z]+) && ${BASH_REMATCH[1]} != "$accepted_alarm" ]] || return 0
   [ "${BASH_REMATCH[1]}" != NOSPACE ] || die "etcd runs, but has raised the alarm NOSPACE: its database has reached its quota, so it accepts no writes" "$if_full"
   die "etcd runs, but has raised the alarm ${BASH_REMATCH[1]}" \
-    "find the member with 'etcdctl alarm list', and see https://etcd.io/docs/latest/op-guide/data_corruption/; then run 'pulumi up' again"
+    "find the member with '$etcdctl_command alarm list' on a host of etcd, and follow https://etcd.io/docs/latest/op-guide/data_corruption/; then run 'pulumi up' again"
 }
 
 # refuse_slow_member SUBJECT
 refuse_slow_member() {
-  die "$1 $(format_condition slow)" "look at the load, disk and network of that host, and at etcd's log there; then run 'pulumi up' again"
+  die "$1 $(format_condition slow)" "look at the load, disk and network of that host, and at $(log_command etcd) there; remove what slows it down, $then_repeat"
 }

@@ -15,7 +15,7 @@ require_other_members() {
   if is_full; then seconds=10; fi
   await_healthy_members "$seconds" || is_full \
     || die "the etcd member of $(voter_names dead) does not answer, so no other one can pause" \
-      "start it; if it will not come back, remove it with 'lost: true' and 'pulumi up'; then run the same command again"
+      "$(bring_back "$(voter_names dead)"); if it will not come back, remove it with 'lost: true' and 'pulumi up'; then run the same command again"
 }
 
 # status_field NAME
@@ -43,5 +43,5 @@ require_room_for_copy() {
 
 defragment_member() {
   run etcdctl --command-timeout 60m defrag || die "etcd could not defragment its database" \
-    "look at etcd's log (crictl logs) and at the disk of this host, then run the same command again"
+    "$(see_log etcd)"
 }

@@ -18,7 +18,7 @@ find_etcd() { etcd_runs || find_etcd_elsewhere; }
 # Right after the initialization, no pod is listed yet.
 find_etcd_elsewhere() {
   within 60 choose_member || die "no etcd member of another master answers through the API server at $ENDPOINT (asked last: ${etcd_pod:-none})" \
-    "if etcd has lost its quorum, start the masters that are down; look at the etcd pods in kube-system; then run 'pulumi up' again"
+    "if etcd has lost its quorum, start the masters that are down; else follow the advice of 'npx kubeadm-ha status'; then run 'pulumi up' again"
 }
 
 choose_member() {

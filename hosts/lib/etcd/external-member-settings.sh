@@ -115,9 +115,9 @@ mend_etcd_pod() {
 
 refuse_etcd_pod() {
   say "its etcd does not become healthy; restores the previous static pod"
-  roll_back etcd_pod || die "etcd is healthy neither with the configured settings nor with the previous ones" "look at 'crictl ps -a' and 'crictl logs' on this host"
+  roll_back etcd_pod || die "etcd is healthy neither with the configured settings nor with the previous ones" "$(see_log etcd)"
   die "etcd does not become healthy with the configured settings; the previous ones are restored, and no other member was changed" \
-    "fix the error in etcd's log ('crictl ps -a', 'crictl logs' on this host), then run 'pulumi up' again"
+    "correct the setting that etcd's log names (/var/log/pods/kube-system_etcd-*/etcd on this host), then run 'pulumi up' again"
 }
 
 keep_member_snapshot() {

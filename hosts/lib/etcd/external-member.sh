@@ -45,7 +45,7 @@ ask_peers() {
     if answers_health "$peer"; then answering+=("$peer"); fi
   done <"$peers_file"
   [ "${#answering[@]}" != 0 ] || die "no member of etcd answers (asked: $(paste -sd ' ' "$peers_file"))" \
-    "start the members that are down, then run 'pulumi up' again; to replace all members, keep one of them under etcd.hosts until the new ones have joined"
+    "switch their hosts on, or run $(repair_command '') if they are on, then run 'pulumi up' again; to replace all members, keep one of them under etcd.hosts until the new ones have joined"
   etcd_endpoints=$(IFS=, && echo "${answering[*]}")
 }
 
@@ -68,7 +68,7 @@ start_standalone_kubelet() {
   printf '[Service]\nEnvironment="KUBELET_KUBECONFIG_ARGS="\n' >"$kubelet_drop_in"
   install -m 0644 /etc/kubeadm-ha/etcd-kubelet.yaml /var/lib/kubelet/config.yaml
   run systemctl daemon-reload
-  run systemctl restart kubelet || die "kubelet did not start" "look at 'journalctl -u kubelet' on this host"
+  run systemctl restart kubelet || die "kubelet did not start" "$(see_journal kubelet)"
 }
 
 # member_configuration STATE INITIAL-CLUSTER: writes kubeadm's configuration for the static pod.

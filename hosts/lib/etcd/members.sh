@@ -18,7 +18,7 @@ list_members() {
 
 count_members() { list_members | wc -l; }
 
-refuse_silent_etcd() { die "etcd does not answer" "if it has lost its quorum, start the members that are down; if they will not come back, see docs/recovery.md"; }
+refuse_silent_etcd() { die "etcd does not answer" "if it has lost its quorum, start the members that are down: switch their hosts on, or run $(repair_command ''); if they will not come back, see docs/recovery.md"; }
 
 own_alarm() { alarm_in "$(etcdctl endpoint health 2>&1)"; }
 
@@ -75,13 +75,13 @@ refuse_dead_member() {
   ! await_healthy_members 20 || return 0
   dead=$(voter_names dead)
   die "etcd accepts no new member while one is down, and the member of $dead does not answer" \
-    "switch $dead on again; or, if it will not come back, set 'lost: true' on it in the configuration (- { name: ${dead%% *}, …, lost: true }); then run 'pulumi up' again"
+    "switch $dead on again, or run $(repair_command "$dead") if it is on; or, if it will not come back, set 'lost: true' on it in the configuration (- { name: ${dead%% *}, …, lost: true }); then run 'pulumi up' again"
 }
 
 # refuse_unsafe_restart [EXCEPT]: the other members must do this one's work while it restarts.
 refuse_unsafe_restart() {
   await_healthy_members 60 "$@" || die "the etcd member of $(voter_names dead "$@") does not answer, and this host's would be down as well" \
-    "start it, then run 'pulumi up' again"
+    "$(bring_back "$(voter_names dead "$@")"); $then_repeat"
 }
 
 # Prints the ID of this host's member, or nothing if there is none. A host of external etcd knows the member's address.
@@ -97,7 +97,7 @@ own_member_id() {
     if [[ " $own_addresses " == *" $(host_of_url "$peer") "* ]] || [[ -n $advertised && ($peer == "$advertised" || $name == "$NODE_NAME") ]]; then own+=("$id"); fi
   done <<<"$listed"
   [ "${#own[@]}" -le 1 ] || die "more than one etcd member is at this host's addresses or has its name: ${own[*]}" \
-    "find out which is this host's ('etcdctl member list'), and remove the other one if it is down"
+    "find out which is this host's with '$etcdctl_command member list' on a host of etcd; if the other one is down, remove it with 'member remove ID' in place of 'member list'; $then_repeat"
   echo "${own[*]}"
 }
 
@@ -130,7 +130,7 @@ require_quorum_without() {
   while read -r _ name _ _ _ condition; do conditions+="; $name $(format_condition "$condition")"; done < <(voters . "$1")
   name=$(sed -n "s/^$1 \([^ ]*\).*/\1/p" <<<"$probed_members")
   die "without $name etcd would lose its quorum: of the other $others members $serving are healthy, and $(quorum_of "$others") are needed (${conditions#; })" \
-    "repair the unhealthy members, then run 'pulumi up' again"
+    "repair the unhealthy members as 'npx kubeadm-ha status' advises, then run 'pulumi up' again"
 }
 
 # Refuses before this host begins to leave. During an alarm, its Node could not be drained.
@@ -148,7 +148,7 @@ refuse_loss_of_quorum() {
 remove_member() {
   require_quorum_without "$1"
   within 30 try_to_remove_member "$1" || die "the etcd member $1 could not be removed" \
-    "check that the hosts of the other members are on; look at etcd's log there (crictl logs), then run 'pulumi up' again"
+    "switch the hosts of the other members on; if they are, $(see_log etcd 'each of them')"
 }
 
 try_to_remove_member() {

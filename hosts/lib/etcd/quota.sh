@@ -20,7 +20,7 @@ is_full() { [ "$(own_alarm)" = NOSPACE ]; }
 is_surely_full() {
   local alarm accepted_alarm=NOSPACE
   within 60 read_alarm \
-    || die "this host's etcd member does not answer" "see 'npm run status'; start the members that are down, then run 'pulumi up' again"
+    || die "this host's etcd member does not answer" "start the members that are down: switch their hosts on, or run $(repair_command "$(host_name)") for this one; $then_repeat"
   refuse_alarm "alarm:$alarm"
   [ -n "$alarm" ]
 }
@@ -43,7 +43,7 @@ database_at() {
       END { if (quota == "") exit 1; printf "%.0f %.0f %.0f\n", size, used, quota }'
 }
 
-own_database() { database_at || die "this host's etcd does not report the size of its database" "look at 'crictl ps -a' and 'crictl logs' on this host"; }
+own_database() { database_at || die "this host's etcd does not report the size of its database" "$(repair_this_host etcd)"; }
 
 # fits_quota SIZE QUOTA: a negative quota means none, and 0 the default.
 fits_quota() { [ "$2" -lt 0 ] || [ $(($1 * 100 / usable_share)) -lt $(($2 == 0 ? default_quota : $2)) ]; }
@@ -78,7 +78,7 @@ clear_full_alarm() {
   within 30 probe_members || refuse_silent_etcd
   without_room=$(members_without_room)
   [ -z "$without_room" ] || return 1
-  within 30 disarm || die "the alarm NOSPACE could not be cleared" "look at etcd's log on this host (crictl logs), then run 'pulumi up' again"
+  within 30 disarm || die "the alarm NOSPACE could not be cleared" "$(see_log etcd)"
   say "has cleared the alarm NOSPACE: etcd accepts writes again"
 }
 

@@ -24,7 +24,7 @@ readonly restoring=/var/lib/kubeadm-ha/restoring
 
 # Sets `leader`: whether etcd has one. Members that have just started need a while to find one another.
 find_leader() {
-  within 60 raft_metrics || die "etcd does not run on this host" "look at 'crictl ps -a' on this host"
+  within 60 raft_metrics || die "etcd does not run on this host" "$(see_log etcd)"
   leader=no
   if within 15 has_leader; then leader=yes; fi
 }
@@ -52,7 +52,7 @@ keep_replaced_data() {
   local name
   if [ "$leader" = no ]; then
     [ ! -e "$restoring/replaced" ] || return 0
-    die "etcd has no quorum, so its present state cannot be saved" "start the members that are down; if they will not come back, see docs/recovery.md"
+    die "etcd has no quorum, so its present state cannot be saved" "start the members that are down: switch their hosts on, or run $(repair_command ''); if they will not come back, see docs/recovery.md"
   fi
   name=replaced-$(snapshot_time)
   keep_snapshot "$name"
@@ -64,12 +64,12 @@ keep_replaced_data() {
 # refuse_unsuitable_snapshot PATH: without ".db".
 refuse_unsuitable_snapshot() {
   local name=${1##*/} version
-  is_whole "$1" || die "this host has no complete snapshot $name" "choose another one"
+  is_whole "$1" || die "this host has no complete snapshot $name" "choose another one: $see_snapshots"
   [ "$(value_in "$1.conf" cas)" = "$(present_cas)" ] \
-    || die "the snapshot $name is from before or during a CA rotation, and tokens and certificates in it are no longer valid" "choose a newer one"
+    || die "the snapshot $name is from before or during a CA rotation, and tokens and certificates in it are no longer valid" "choose a newer one: $see_snapshots"
   version=$(value_in "$1.conf" kubernetes)
   [ "$(minor_of "$version")" = "$(minor_of "$KUBERNETES_VERSION")" ] \
-    || die "the snapshot $name is of Kubernetes $version, and this cluster runs $KUBERNETES_VERSION" "choose one of the same minor version"
+    || die "the snapshot $name is of Kubernetes $version, and this cluster runs $KUBERNETES_VERSION" "choose one of the same minor version: $see_snapshots"
 }
 
 # stage_restore NAME: the revisions continue a billion after the present ones, or after those of the snapshot if they are

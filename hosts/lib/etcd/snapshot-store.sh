@@ -47,7 +47,7 @@ forget_old_stored_snapshots() {
 fetch_snapshot() {
   local found object sealed_size size
   found=$(stored_snapshots | awk -v name="$1" '$1 == name')
-  [ -n "$found" ] || die "the bucket $S3_BUCKET has no snapshot $1" "'npm run snapshot -- --list' shows all"
+  [ -n "$found" ] || die "the bucket $S3_BUCKET has no snapshot $1" "choose another one: $see_snapshots"
   read -r _ _ sealed_size object <<<"$found"
   say "fetches the snapshot $1 from the bucket $S3_BUCKET"
   rm -rf "$2"
@@ -60,7 +60,7 @@ fetch_snapshot() {
   if [[ $size =~ ^[0-9]+$ ]]; then snapshot_size=$size; fi
   require_space "$2" $(($(needed_space) - sealed_size))
   unseal "$2/$object" --directory "$2" 2>>"$STEP_LOG" \
-    || die "the stored snapshot $1 is damaged, or was encrypted for a different key" "choose another one"
+    || die "the stored snapshot $1 is damaged, or was encrypted for a different key" "choose another one: $see_snapshots"
   rm -f "$2/$object"
 }
 

@@ -29,7 +29,7 @@ keep_snapshot() {
   keys=$(encryption_keys)
   say "saves a snapshot of etcd in $snapshots/$1.db"
   etcdctl snapshot save "$taken" >>"$STEP_LOG" 2>&1 || die "etcd could not save a snapshot"
-  state=$(in_member "$(snapshot_program)" snapshot status "$taken" --write-out json 2>>"$STEP_LOG") || die "the new snapshot of etcd is damaged" "look at the disk of this host"
+  state=$(in_member "$(snapshot_program)" snapshot status "$taken" --write-out json 2>>"$STEP_LOG") || die "the new snapshot of etcd is damaged" "if 'dmesg' on this host shows errors of its disk, replace the host (docs/operations/scaling.md); else run the same command again"
   describe_snapshot "$taken" "$state" "$keys" >"$snapshots/$1.conf"
   # etcd's data may be on a different disk, so the snapshot is copied. The copy gets its final name only when it is
   # complete.

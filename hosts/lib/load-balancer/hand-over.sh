@@ -27,12 +27,12 @@ node_addresses() {
 # hand_over_address ADDRESS PORT: leaves keepalived stopped.
 hand_over_address() {
   peer_leads_to_cluster "$2" 5 || die "this load balancer has the virtual IP address $1, and no other one leads to the API servers" \
-    "repair another load balancer, then run 'pulumi up' again"
+    "repair another load balancer as 'npx kubeadm-ha status' advises, then run 'pulumi up' again"
   drop_address "$@"
   within 15 accepts_connections "$1" "$2" || {
     run systemctl start kubeadm-ha-virtual-ip
     die "no other load balancer has taken the virtual IP address $1, so this one keeps it" \
-      "look at 'journalctl -u kubeadm-ha-virtual-ip' on the others, then run 'pulumi up' again"
+      "'journalctl -u kubeadm-ha-virtual-ip' on the others says why; fix that, then run 'pulumi up' again"
   }
 }
 

@@ -25,7 +25,7 @@ other_load_balancer_serves() {
 refuse_while_other_load_balancers_are_down() {
   [ -z "$OTHER_LOAD_BALANCERS" ] || within 30 other_load_balancer_serves \
     || die "no other load balancer ($OTHER_LOAD_BALANCERS) leads to the API servers, and this one would be down as well" \
-      "repair one, or set 'lost: true' on it; then run 'pulumi up' again"
+      "switch one on, or run $(repair_command '') if it is on, or set 'lost: true' on it; then run 'pulumi up' again"
 }
 
 # keepalived stays stopped, so that the address does not come back.
@@ -46,7 +46,7 @@ restart_outdated_services() {
     process=$(systemctl show --property MainPID --value "$service")
     grep -qsE ' /(usr|lib).* \(deleted\)$' "/proc/$process/maps" || continue
     say "restarts $service, whose program or libraries were upgraded"
-    run systemctl restart "$service" || die "$service does not start after the upgrade" "look at 'journalctl -u $service' on this host"
+    run systemctl restart "$service" || die "$service does not start after the upgrade" "$(see_journal "$service")"
   done
 }
 

@@ -26,7 +26,7 @@ use_nginx_conf() {
     rm -f "$next"
   else
     run switch_nginx_to "$next" || die "nginx did not load the new $nginx_conf" \
-      "look at 'journalctl -u kubeadm-ha-load-balancer' on that host. If nginx was upgraded there, restart that service; this closes all connections once"
+      "$(see_journal kubeadm-ha-load-balancer). If nginx was upgraded there, run 'systemctl restart kubeadm-ha-load-balancer'; this closes all connections once"
   fi
   unlock_nginx_conf
   missing=$(comm -23 <(back_ends_of "$nginx_conf" | sort) <(back_ends_of "$running_conf" | sort) | paste -sd ' ')

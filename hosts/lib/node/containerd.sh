@@ -85,7 +85,7 @@ verify_containerd() { within_or_log 60 runtime_answers; }
 
 mend_containerd() {
   say "restores the containerd settings from before an interrupted change"
-  roll_back containerd || die "containerd does not start" "look at 'journalctl -u containerd' on this host"
+  roll_back containerd || die "containerd does not start" "$(see_journal containerd)"
 }
 
 # Checks containerd itself, and the interface that kubelet uses.
@@ -103,8 +103,8 @@ runs_a_pod() {
 
 refuse_containerd() {
   run journalctl --unit containerd --lines 4 --output cat || true
-  is_changing containerd || die "containerd did not start" "look at 'journalctl -u containerd' on this host; are the settings under 'containerd' right?"
-  roll_back containerd || die "containerd starts neither with the configured settings nor with the previous ones" "look at 'journalctl -u containerd' on this host"
+  is_changing containerd || die "containerd did not start" "'journalctl -u containerd' on this host says why; fix that, on the host or in the settings under 'containerd', $then_repeat"
+  roll_back containerd || die "containerd starts neither with the configured settings nor with the previous ones" "$(see_journal containerd)"
   die "containerd does not run with the configured settings; the previous ones are restored" \
     "correct the setting under 'containerd' that the lines above report, then run 'pulumi up' again"
 }

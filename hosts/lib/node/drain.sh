@@ -77,8 +77,8 @@ drain_advice() {
   elif [[ $1 == *'(not evicted)'* ]]; then
     echo "the lines above say what refuses the eviction, usually a PodDisruptionBudget: let it allow a disruption"
   elif kubelet_healthy; then
-    echo "look at the finalizers and the grace period of these pods, or raise drain.timeoutSeconds"
+    echo "'kubectl describe pod --namespace NAMESPACE NAME' shows what each one waits for: remove its finalizers, or shorten its grace period, or raise drain.timeoutSeconds"
   else
-    echo "only kubelet can end these pods, and it does not run: look at 'journalctl -u kubelet' on this host, fix the error"
+    echo "only kubelet can end these pods, and it does not run: start it with $(repair_command "$NODE_NAME"), or fix the error in 'journalctl -u kubelet' on this host"
   fi
 }

@@ -62,7 +62,7 @@ keep_foreign_files() {
 
 put_back_foreign_files() {
   [ -e "$kept_foreign_files" ] || return 0
-  run tar --extract --file "$kept_foreign_files" --absolute-names || die "the files of other programs could not be restored" "they are in $kept_foreign_files"
+  run tar --extract --file "$kept_foreign_files" --absolute-names || die "the files of other programs could not be restored" "they are in $kept_foreign_files; fix the problem that the lines above show, $then_repeat"
   rm -f "$kept_foreign_files"
 }
 

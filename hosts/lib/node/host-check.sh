@@ -102,7 +102,7 @@ check_size() {
   if [ ! -d "$folder" ]; then folder=/var/lib; fi
   free=$(df --output=avail --block-size=1M "$folder" | tail -n 1)
   if [ "$free" -lt 2000 ] && ! command -v kubelet >/dev/null; then
-    finding red "$((free)) MiB are free in $folder, and packages and images alone need 2000" "make room"
+    finding red "$((free)) MiB are free in $folder, and packages and images alone need 2000" "make room: 'du -xh $folder | sort -h | tail' on this host lists the largest folders"
   elif [ "$free" -lt 15000 ]; then
     finding yellow "$((free)) MiB are free in $folder" "kubelet evicts pods when 85 % of the disk is used; 15 GiB or more are recommended"
   fi

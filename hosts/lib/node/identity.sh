@@ -42,7 +42,7 @@ decide() {
       ;;
     refuse-unregistered)
       die "the cluster has no Node $(marked_name) any more, but this host still serves its API, and its etcd member counts for the quorum" \
-        "run 'systemctl restart kubelet' on this host: kubelet creates the Node again; then run 'pulumi up'"
+        "run $(repair_command "$(marked_name)"), which creates the Node again; then run 'pulumi up'"
       ;;
     refuse-removed) die "this host was node $(marked_name) of the cluster, and the cluster has removed it" "$rejoin" ;;
     refuse-half-removed) die "master $(marked_name) still has its Node, but no etcd member any more, and etcd never accepts the data of a removed member again" "$rejoin" ;;

@@ -28,7 +28,7 @@ point() {
 has_moved() { grep -qs "^$1 " "$before/servers"; }
 
 restart_kubelet() {
-  run systemctl restart kubelet || die "kubelet did not start" "look at 'journalctl -u kubelet' on this host"
+  run systemctl restart kubelet || die "kubelet did not start" "$(see_journal kubelet)"
 }
 
 # Workers reach the API servers through the endpoint.

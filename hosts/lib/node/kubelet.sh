@@ -67,7 +67,7 @@ mend_kubelet() { roll_back kubelet || true; } # the step may still repair it, fo
 
 refuse_kubelet() {
   run journalctl --unit kubelet --lines 4 --output cat || true
-  roll_back kubelet || die "kubelet runs neither with the configured settings nor with the previous ones" "look at 'journalctl -u kubelet' on this host"
+  roll_back kubelet || die "kubelet runs neither with the configured settings nor with the previous ones" "$(see_journal kubelet)"
   die "kubelet does not run with the configured settings; the previous ones are restored" \
     "correct the setting that the lines above report (in kubeletConfiguration or kubeletExtraArgs of the cluster or the pool, or in a patch), then run 'pulumi up' again"
 }
@@ -120,7 +120,7 @@ move_kubelet() {
   within 60 renews_lease "$renewed" && return
   set_server /etc/kubernetes/kubelet.conf "$server"
   run systemctl restart kubelet || true
-  die "kubelet does not reach the API servers at the new endpoint $ENDPOINT, and uses the previous one again" "look at 'journalctl -u kubelet' on this host"
+  die "kubelet does not reach the API servers at the new endpoint $ENDPOINT, and uses the previous one again" "$(see_journal kubelet)"
 }
 
 # kubelet renews the lease of its Node every 10 s.

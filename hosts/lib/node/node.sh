@@ -134,7 +134,7 @@ clear_pod_network() {
 wake_runtime() {
   command -v containerd >/dev/null || return 0
   run systemctl start containerd || die "containerd does not start, and without it the pods of this host cannot be removed" \
-    "look at 'journalctl -u containerd' on this host, fix the error, then run 'pulumi up' again"
+    "$(see_journal containerd)"
   wait_until 60 "containerd answers" ctr version
 }
 

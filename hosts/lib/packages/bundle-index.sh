@@ -22,7 +22,7 @@ missing_architecture() {
   local own advice="use 'packages: { source: apt }'; bundles exist only for amd64 and arm64"
   own=$(host_architecture)
   if [[ $own == amd64 || $own == arm64 ]]; then
-    advice="run 'kubeadm-ha bundle $KUBERNETES_VERSION' with '--arch $own' too, copy the result to $BUNDLE_URL, and set the new packages.sha256"
+    advice="run 'npx kubeadm-ha bundle $KUBERNETES_VERSION' with '--arch $own' too, copy the result to $BUNDLE_URL, and set the new packages.sha256"
   fi
   finding red "the bundle is for $(cut -d' ' -f1 <<<"$1" | paste -sd ' ' | sed 's/ / and /g'), and this host is $own" "$advice"
 }

@@ -40,7 +40,7 @@ upgrade_containerd() {
     else
       run systemctl stop kubelet
       replace_containerd
-      run systemctl start kubelet || die "kubelet does not start" "look at 'journalctl -u kubelet' on this host"
+      run systemctl start kubelet || die "kubelet does not start" "$(see_journal kubelet)"
     fi
   fi
   wait_until 120 "kubelet is healthy" kubelet_healthy

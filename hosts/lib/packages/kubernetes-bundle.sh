@@ -34,7 +34,7 @@ fetch_sums() {
   run with_proxy curl --fail --silent --show-error --retry 3 --output "$bundle_cache/SHA256SUMS" "$BUNDLE_URL/SHA256SUMS" \
     || die "$BUNDLE_URL/SHA256SUMS cannot be read from this host" "check packages.url; it is the bundle's folder as seen from the hosts"
   [ -z "$BUNDLE_SHA256" ] || [ "$(bundle_digest)" = "$BUNDLE_SHA256" ] \
-    || die "the SHA256SUMS of $BUNDLE_URL has digest $(bundle_digest), not packages.sha256" "find out who changed the bundle before you trust it"
+    || die "the SHA256SUMS of $BUNDLE_URL has digest $(bundle_digest), not packages.sha256" "find out who changed the bundle before you trust it; then copy the right one again, or set packages.sha256 to what 'npx kubeadm-ha bundle' has printed"
   files_url=$BUNDLE_URL
   index=$(index_in "$(cat "$bundle_cache/SHA256SUMS")")
   [ -z "$index" ] || follow_index "$index"
@@ -53,7 +53,7 @@ follow_index() {
   run with_proxy curl --fail --silent --show-error --retry 3 --output "$bundle_cache/SHA256SUMS" "$files_url/SHA256SUMS" \
     || die "$files_url/SHA256SUMS cannot be read from this host" "copy the bundle again, with that folder"
   [ "$(bundle_digest)" = "$listed" ] \
-    || die "the SHA256SUMS of $files_url has digest $(bundle_digest), not the one in $BUNDLE_URL/SHA256SUMS" "find out who changed the bundle before you trust it"
+    || die "the SHA256SUMS of $files_url has digest $(bundle_digest), not the one in $BUNDLE_URL/SHA256SUMS" "find out who changed the bundle before you trust it; then copy the right one again, or set packages.sha256 to what 'npx kubeadm-ha bundle' has printed"
 }
 
 # sums_below FOLDER: prints the bundle's files in it as lines "SUM  NAME".

@@ -188,7 +188,7 @@ replace_kubelet() {
   run systemctl stop kubelet # a package may have started it
   drop_former_argument
   "$@"
-  run systemctl start kubelet || die "kubelet $KUBERNETES_VERSION does not start" "look at 'journalctl -u kubelet' on this host"
+  run systemctl start kubelet || die "kubelet $KUBERNETES_VERSION does not start" "$(see_journal kubelet)"
   wait_until 120 "kubelet is healthy" kubelet_healthy
 }
 

@@ -26,7 +26,7 @@ set_firewalld_openings() {
   fi
 }
 
-die_of_firewalld() { die "firewalld's rules cannot be read or changed" "look at 'firewall-cmd --check-config' and 'journalctl -u firewalld' on this host"; }
+die_of_firewalld() { die "firewalld's rules cannot be read or changed" "'firewall-cmd --check-config' or $(see_journal firewalld)"; }
 
 # zone_entries COMMAND: prints lines "ZONE interface NAME", "ZONE source SUBNET" and "ZONE rule …".
 zone_entries() {

@@ -25,7 +25,7 @@ set_ufw_openings() {
   done < <(sed -n "s/ comment '$comment'$//p" <<<"$rules")
 }
 
-die_of_ufw() { die "ufw's rules cannot be read or changed" "look at 'ufw status verbose' on this host"; }
+die_of_ufw() { die "ufw's rules cannot be read or changed" "fix the error that the lines above or 'ufw status verbose' on this host show, $then_repeat"; }
 
 # wanted_ufw_rules OPENING…: prints them in the form in which ufw lists rules.
 wanted_ufw_rules() {

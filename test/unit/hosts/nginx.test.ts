@@ -72,7 +72,10 @@ describe("load balancer before masters have joined", () => {
         assert.equal(quorum(), "goes");
         writeFileSync(join(root, "var/lib/kubeadm-ha/serves-joined-masters"), "");
         assert.match(quorum(), /^dies: without m3 etcd would lose its quorum.*m1 does not answer.*'lost: true' on m1 /);
-        assert.match(quorum(true), /m1 runs, but is slow or not ready.*repair the unhealthy masters; then run/);
+        assert.match(
+            quorum(true),
+            /m1 runs, but is slow or not ready.*repair the unhealthy masters as .* advises; then run/,
+        );
     });
 
     it("lets all masters be replaced, except those of an adopted cluster", () => {

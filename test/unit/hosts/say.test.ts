@@ -38,6 +38,20 @@ describe("output of a step", () => {
         assert.equal(stderr.match(/yesterday/g)?.length, 1, stderr);
     });
 
+    it("prints the commands of its advice as the user types them", () => {
+        const failure = (advice: string): string =>
+            step(`(die "it is down" "${advice}") || explain_failure failed`).stderr;
+        assert.match(
+            failure("$(see_log etcd)"),
+            /what to do: 'crictl logs --tail 20 \$\(crictl ps --all --name etcd --latest --quiet\)' on this host .* again\n$/,
+        );
+        assert.match(
+            failure("$(bring_back 'm2 m3')"),
+            /what to do: switch m2 m3 on, or run 'npx kubeadm-ha repair m2 m3' /,
+        );
+        assert.match(failure("$(bring_back '')"), /what to do: switch the host on, or run 'npx kubeadm-ha repair' /);
+    });
+
     it("does not stop the step if nobody reads it", () => {
         const { status, log } = step("trap '' PIPE; exec 2>&-; say 'still here'; say 'and here'");
         assert.equal(status, 0);
