@@ -16,6 +16,9 @@ interface Path extends ProbeResult {
 
 type Cause = Pick<Finding, "words" | "advice">;
 
+const setMtu =
+    "give all nodes the same MTU, one that the network supports: 'ip link set LINK mtu BYTES', and in the host's network settings";
+
 /** Returns the findings by the name of the node that is likely at fault; "" for the whole cluster. */
 export function judge({ nodes, podNetwork }: Verification): Map<string, Finding[]> {
     const findings = new Map<string, Finding[]>([
@@ -41,7 +44,7 @@ export function judge({ nodes, podNetwork }: Verification): Map<string, Finding[
 function ofUntested({ name, untested }: NodeResult, network?: PodNetwork): Blame[] {
     const { why, detail } = untested ?? {};
     const cause = problemOf(network?.addon, name);
-    const status = `see '${commandLine("status")}'`;
+    const status = `run '${commandLine("status")}', and follow its advice for ${name}`;
     const or = (words: string, advice: string): Finding =>
         cause ? red(words, cause) : { level: "red", words, advice };
     switch (why) {
@@ -74,13 +77,30 @@ function ofUntested({ name, untested }: NodeResult, network?: PodNetwork): Blame
         case "pod unseen": {
             const words =
                 "kubelet has just stopped, or its connection to the API server hangs, as it does with a wrong MTU";
-            const advice = "see 'journalctl -u kubelet' on this host, and compare its MTU with that of the others";
+            const advice = `if kubelet has stopped, run '${commandLine("repair", name)}'; else compare 'ip link' on this host with the others, and ${setMtu}`;
             return [[name, red(`its kubelet has not reported on a new pod within ${detail}`, { words, advice })]];
         }
         case "no pod":
-            return [[name, or(`a pod does not start: ${detail}`, "see 'journalctl -u kubelet' on this host")]];
+            return [
+                [
+                    name,
+                    or(
+                        `a pod does not start: ${detail}`,
+                        `${status}; if it has none, fix the error in 'journalctl -u kubelet' on this host`,
+                    ),
+                ],
+            ];
         case "no probe":
-            return [[name, { level: "red", words: `could not be tested: ${detail}`, advice: status }]];
+            return [
+                [
+                    name,
+                    {
+                        level: "red",
+                        words: `could not be tested: ${detail}`,
+                        advice: `${status}; if it has none, run this again`,
+                    },
+                ],
+            ];
         default:
             return [];
     }
@@ -125,7 +145,10 @@ function lostLargePackets(nodes: NodeResult[]): Blame[] {
         const [{ full, largest }] = paths;
         const between = name ? `its pod and the pods on ${othersOf(name, paths)}` : "pods on different nodes";
         if (largest === 0) {
-            const cause = { words: "a firewall or a network policy drops UDP", advice: "allow it between pods" };
+            const cause = {
+                words: "a firewall or a network policy drops UDP",
+                advice: "allow it between pods, in the hosts' firewalls and in what 'kubectl get networkpolicies --all-namespaces' lists",
+            };
             return [name, red(`TCP passes between ${between}, but UDP does not`, cause)];
         }
         const other = name && otherEnd(name, paths[0]);
@@ -137,7 +160,7 @@ function lostLargePackets(nodes: NodeResult[]): Blame[] {
                     name && isOdd(name, paths)
                         ? `its network interface has an MTU of ${mtus.get(name)}, and ${others}`
                         : "the pods' MTU is too large for the network between the nodes",
-                advice: "give all nodes the same MTU, one that the network supports; then restart the network add-on and the pods",
+                advice: `${setMtu}; then reboot the nodes one at a time, which restarts the network add-on and the pods`,
             }),
         ];
     });
@@ -200,6 +223,10 @@ function services(nodes: NodeResult[], network?: PodNetwork): Blame[] {
         failure(node, "service")?.result === "failed" &&
         (!isCutOff(node) || problemOf(network?.kubeProxy, node.name) !== undefined);
     const proxy = network?.kubeProxy.state === "not used" ? "the replacement of kube-proxy" : "kube-proxy";
+    const proxyLog =
+        proxy === "kube-proxy"
+            ? "'kubectl --namespace kube-system logs --selector k8s-app=kube-proxy --prefix'"
+            : `the log of ${proxy}`;
 
     /** One finding for the cluster, if all nodes have it. */
     const blame = (
@@ -230,7 +257,7 @@ function services(nodes: NodeResult[], network?: PodNetwork): Blame[] {
             (name) =>
                 problemOf(network?.kubeProxy, name) ?? {
                     words: `${proxy} does not update the node's rules, or net.bridge.bridge-nf-call-iptables is off`,
-                    advice: `see the log of ${proxy}, and '${commandLine("status")}'`,
+                    advice: `follow the advice of '${commandLine("status")}'; if it has none, fix the error in ${proxyLog}`,
                 },
         ),
         ...blame(
@@ -239,7 +266,7 @@ function services(nodes: NodeResult[], network?: PodNetwork): Blame[] {
             "reaches only itself through a Service",
             () => ({
                 words: "packets with a translated address get a wrong checksum in the tunnel, or a firewall drops them",
-                advice: "try 'ethtool --offload LINK tx-checksum-ip-generic off' for the link of the tunnel",
+                advice: "run 'ethtool --offload LINK tx-checksum-ip-generic off' on each node, for the link that 'ip link show type vxlan' lists; else see the firewall's rules in docs/hosts.md, What pods need",
             }),
         ),
         ...blame(
@@ -261,16 +288,16 @@ function services(nodes: NodeResult[], network?: PodNetwork): Blame[] {
                 (losesPackets
                     ? {
                           words: "the pods of DNS are on nodes that it does not reach",
-                          advice: "repair the network between the pods first",
+                          advice: "follow the advice for the lost packets between the pods first",
                       }
                     : name
                       ? {
                             words: "a firewall drops port 53, or kubelet's clusterDNS is wrong",
-                            advice: "compare this node with the others",
+                            advice: `allow port 53 (UDP and TCP) from its pods; if clusterDNS in /var/lib/kubelet/config.yaml was changed on this host, run '${commandLine("repair", name)}'`,
                         }
                       : {
                             words: "the DNS server does not reach the API server or has another domain, or port 53 is blocked",
-                            advice: "see 'kubectl --namespace kube-system logs --selector k8s-app=kube-dns'",
+                            advice: "'kubectl --namespace kube-system logs --selector k8s-app=kube-dns' says why; correct the domain with 'kubectl --namespace kube-system edit configmap coredns', or allow port 53 and the API servers' port from pods",
                         }),
         ),
     ];

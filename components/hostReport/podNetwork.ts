@@ -64,7 +64,7 @@ function refusedPods(part: WorkloadAnswer["part"], answer: HostAnswer): Finding[
             const own = answer.refusals?.filter(
                 (one) => one.namespace === namespace && `${one.name}-`.startsWith(`${name}-`),
             );
-            const advice = `repair that webhook or policy, or exempt the namespace ${namespace} from it`;
+            const advice = `repair that webhook or policy, or exempt the namespace ${namespace} from it; 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations,validatingadmissionpolicybindings' lists them`;
             return (own ?? [])
                 .slice(-1)
                 .map(({ message }) => yellow(`the pods of ${name} are refused: ${message}`, advice));
@@ -81,7 +81,7 @@ function podsWithoutNetwork({ sandboxes = [] }: HostAnswer, now: number): Networ
         // Source: containernetworking/plugins, bridge.go (ensureAddr)
         advice: message.includes("already has an IP address different from")
             ? `run '${commandLine("repair", node)}'`
-            : "move files of other network add-ons out of /etc/cni/net.d on this host, or repair the pod of its add-on there",
+            : `move files of other network add-ons out of /etc/cni/net.d on this host, or delete the pod of its add-on, which starts it again: 'kubectl get pods --all-namespaces --field-selector spec.nodeName=${node}' lists it`,
     }));
 }
 
@@ -137,14 +137,17 @@ function kubeProxyOf(
         return absent(name, "not used", []);
     }
     const words = `kube-proxy ${own.length > 0 ? "runs on no node" : "is missing"}`;
-    const advice = own.length > 0 ? describe(own[0]) : reinstall(name);
+    const advice = own.length > 0 ? `correct its nodeSelector with ${edit(own[0])}` : reinstall(name);
     if (addon === "flannel" || (addon === "cilium" && replaced === "false")) {
         return absent(name, "missing", [red(`${words}, so new and changed Services do not work`, advice)]);
     }
     // Other add-ons may do its work. People then delete its ConfigMap, too, or give its DaemonSet a selector that no node has.
     return own.length === 0 && settings
         ? absent(name, "missing", [
-              yellow(words, `if the add-on replaces it, delete its ConfigMap, too; else ${advice}`),
+              yellow(
+                  words,
+                  `if the add-on replaces it, delete its ConfigMap, too ('kubectl --namespace kube-system delete configmap kube-proxy'); else ${advice}`,
+              ),
           ])
         : absent(name, "not used", []);
 }
@@ -216,11 +219,11 @@ function noPod(name: string, workload: WorkloadAnswer, { taints }: NodeAnswer): 
     return name === "flannel" && evicting
         ? yellow(
               `has no pod of flannel, which does not tolerate its taint ${evicting}`,
-              "if pods on this node need the pod network, use the effect NoSchedule",
+              "if pods on this node need the pod network, give the taint the effect NoSchedule in the stack file, and run 'pulumi up'",
           )
         : red(
               `has no pod of ${name}`,
-              `compare the Node's labels and taints with the DaemonSet: ${describe(workload)}`,
+              `the DaemonSet must select the Node's labels and tolerate its taints: correct those in the stack file and run 'pulumi up', or the DaemonSet with ${edit(workload)}`,
           );
 }
 
@@ -232,7 +235,8 @@ function noReadyPod(name: string, workload: WorkloadAnswer, pods: PodAnswer[], n
 }
 
 function podProblem(name: string, pod: PodAnswer, now: number): NetworkProblem {
-    const advice = `see 'kubectl --namespace ${pod.workload.split("/")[0]} describe pod ${pod.name}', and its log`;
+    const kubectl = `kubectl --namespace ${pod.workload.split("/")[0]}`;
+    const advice = `'${kubectl} describe pod ${pod.name}' and '${kubectl} logs ${pod.name}' say why; fix that, then run '${kubectl} delete pod ${pod.name}'`;
     const finding =
         levelOf(pod, now) === "red"
             ? red(`its pod of ${name} is not ready${pod.reason && `: ${pod.reason}`}`, advice)
@@ -271,7 +275,13 @@ function absent(name: string, state: NetworkPart["state"], problems: NetworkProb
 }
 
 function describe({ kind, namespace, name }: WorkloadAnswer): string {
-    return `see 'kubectl --namespace ${namespace} describe ${kind.toLowerCase()} ${name}', and its pods`;
+    const kubectl = `kubectl --namespace ${namespace}`;
+    const workload = `${kind.toLowerCase()}/${name}`;
+    return `'${kubectl} describe ${workload}' and '${kubectl} logs ${workload}' say why; correct that in its settings, or with '${kubectl} edit ${workload}'`;
+}
+
+function edit({ kind, namespace, name }: WorkloadAnswer): string {
+    return `'kubectl --namespace ${namespace} edit ${kind.toLowerCase()}/${name}'`;
 }
 
 function reinstall(phase: string): string {
