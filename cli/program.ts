@@ -71,7 +71,7 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
         2,
         () => require("./check/main"),
     )
-        .argument("[hosts...]", "names of hosts in the configuration; default: all")
+        .argument("[hosts...]", "names of hosts in the configuration; default: all that are not paused")
         .addOption(json());
 
     command(

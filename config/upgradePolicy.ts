@@ -20,6 +20,14 @@ export function unsupported({ from, to }: Upgrade): string | undefined {
         : undefined;
 }
 
+/** Source: https://kubernetes.io/releases/version-skew-policy/#kubelet */
+export const mostMinorsBehind = 3;
+
+/** Whether a worker that was paused can get this version at once. */
+export function canCatchUp({ from, to }: Upgrade): boolean {
+    return compare(to, from) >= 0 && minorOf(to) - minorOf(from) <= mostMinorsBehind;
+}
+
 /** Returns the newest version; undefined if the list is empty. */
 export function newest(versions: string[]): string | undefined {
     return [...versions].sort(compare).at(-1);

@@ -54,7 +54,7 @@ export function chosenPlaces(plan: ClusterPlan, names: string[]): Place[] {
     if (unknown.length > 0) {
         throw new Error(`The configuration has no host named ${unknown.join(" or ")}. Its hosts: ${known.join(", ")}`);
     }
-    return all.filter(({ name }) => names.length === 0 || names.includes(name));
+    return all.filter(({ name, paused }) => (names.length === 0 ? !paused : names.includes(name)));
 }
 
 function podSettings({ network }: ClusterPlan): string {

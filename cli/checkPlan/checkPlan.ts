@@ -1,6 +1,6 @@
 import { externalEtcdType, foundingType, pkiType } from "../../components/pulumi/clusterTypes";
-import { etcdMemberType, masterType } from "../../components/pulumi/nodeTypes";
-import { newest, type Upgrade, unsupported } from "../../config/upgradePolicy";
+import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
+import { canCatchUp, newest, type Upgrade, unsupported } from "../../config/upgradePolicy";
 import { isKept, nodeFate } from "./nodeFate";
 import type { Part } from "./part";
 import type { PlannedResource } from "./plan";
@@ -57,7 +57,8 @@ function removals(parts: Part[], allowRemovingMasters: boolean): Finding[] {
 function unsupportedUpgrades(parts: Part[]): Finding[] {
     const reasons = parts.flatMap((part) => {
         const upgrade = upgradeOf(part);
-        const reason = upgrade && !goesBack(upgrade, parts) && unsupported(upgrade);
+        const isAllowed = upgrade && (goesBack(upgrade, parts) || (part.type === workerType && canCatchUp(upgrade)));
+        const reason = upgrade && !isAllowed && unsupported(upgrade);
         return reason ? [`nodes go from Kubernetes ${upgrade.from} to ${upgrade.to}: ${reason}`] : [];
     });
     return [...new Set(reasons)].map((words) => ({ words, canBeAllowed: false }));

@@ -14,7 +14,12 @@ const settings: Question<HostFacts> = {
 
 export async function run(stack: Stack, { accept = [], json }: { accept?: string[]; json?: boolean }): Promise<number> {
     const { plan, loginOf } = stack.hosts();
-    const hosts = await askHosts(settings, placesOf(plan), loginOf);
+    const asked = await askHosts(settings, placesOf(plan), loginOf);
+    const isAway = (host: (typeof asked)[number]): boolean => Boolean(host.paused) && "silent" in host;
+    for (const { name } of asked.filter(isAway)) {
+        console.error(`${name} is paused and gives no report, so it is not checked`);
+    }
+    const hosts = asked.filter((host) => !isAway(host));
     const silent = hosts.flatMap((host) =>
         "silent" in host ? [`${host.name} ${failedAtInWords(host.failedAt)}: ${host.silent}`] : [],
     );

@@ -119,7 +119,18 @@ function missingIgnores({ ssh }: ClusterConfig): string {
 /** Adds the missing ones of the scripts that the docs and the hosts' messages name: `npm run status`. */
 function withScripts(text: string): string {
     const manifest = JSON.parse(text);
-    const missing = ["check", "check-plan", "cis", "config", "defragment", "recover", "repair", "snapshot", "status", "verify"]
+    const missing = [
+        "check",
+        "check-plan",
+        "cis",
+        "config",
+        "defragment",
+        "recover",
+        "repair",
+        "snapshot",
+        "status",
+        "verify",
+    ]
         .filter((name) => manifest.scripts?.[name] === undefined)
         .map((name) => [name, `kubeadm-ha ${name}`]);
     const scripts = { ...manifest.scripts, ...Object.fromEntries(missing) };

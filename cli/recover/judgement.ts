@@ -1,3 +1,4 @@
+import { logOf } from "../../components/hostReport/advice";
 import type { Failure } from "../../components/ssh/failure";
 import { commandLine } from "../../config/commandLine";
 import { notLostInWords } from "./notLost";
@@ -87,7 +88,7 @@ function solitude(from: string, { etcd }: Member, { cluster, masters }: Survey):
         ? undefined
         : [
               `${from} is the only master of ${cluster}, so its etcd needs no other member.`,
-              "Check on that host why etcd does not answer: crictl ps -a; journalctl -u kubelet",
+              `Run '${commandLine("repair")}', which starts its services; ${logOf("etcd")}.`,
           ];
 }
 
@@ -96,7 +97,7 @@ function weakness(from: string, { etcd }: Member): Refusal {
         ? undefined
         : [
               `${from} has no etcd member that answers.`,
-              "Check why on that host (crictl ps -a; journalctl -u kubelet), or recover from a different master.",
+              `Run '${commandLine("repair", from)}', which starts its services, or recover from a different master.`,
           ];
 }
 
@@ -106,7 +107,7 @@ function advance(from: string, own: Member, members: Map<string, Member>, others
         const names = silent.join(", ");
         return [
             `The etcd of ${names} does not answer, so its data cannot be compared with that of ${from}.`,
-            `Start it (see crictl ps -a; journalctl -u kubelet), or switch the host off if you do not need its data.`,
+            `Start it with '${commandLine("repair")}', or switch the host off if you do not need its data.`,
         ];
     }
     const indexOf = (name: string) => members.get(name)?.index ?? 0;

@@ -1,10 +1,12 @@
 import { randomBytes, randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";
+import { noPauseInRecovery } from "../../components/cluster/recovery";
 import { undeliver } from "../../components/hostFiles/delivery";
 import { lostEtcdKey } from "../../components/pki/recovered";
 import { sealFile, unseal } from "../../components/pki/seal";
 import type { ClusterPlan } from "../../config/clusterPlan";
+import { pausedWorkers } from "../../config/pools";
 import { complete, type Outcome, runStep } from "../hostSteps";
 import { type ClusterHosts, clusterKey, configOfStack, hostsOfStack } from "../stack/clusterHosts";
 import type { HostInState } from "../stack/clusterInState";
@@ -32,6 +34,9 @@ export async function recoverState({ agreed, say, stack }: CommandOptions): Prom
     }
     const hosts = hostsOfStack(settings);
     const { plan } = hosts;
+    if (pausedWorkers(plan).length > 0) {
+        throw new Error(noPauseInRecovery);
+    }
     const objects = addonObjects(plan);
     say("Asks the hosts of the stack file …");
     const asked = await askOwnership(hosts, objects.all);

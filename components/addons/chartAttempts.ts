@@ -27,13 +27,13 @@ export function hasSucceeded(
     return previous.some(({ name, outputs }) => name === chart && outputs.input === successOf(attempt));
 }
 
-export function reversalsOf(previous: AddonResource[], chart: string, digest: string): number {
+/** @param digest undefined if a preview does not know it */
+export function reversalsOf(previous: AddonResource[], chart: string, digest: string | undefined): number {
     const last = inputOf(previous.find(({ name }) => name === attemptOf(chart)));
     const reversals = last?.reversals ?? 0;
-    return (
-        reversals +
-        Number(last !== undefined && last.digest !== digest && hasSucceeded(previous, chart, { digest, reversals }))
-    );
+    const isTakenBack =
+        last && digest && last.digest !== digest && hasSucceeded(previous, chart, { digest, reversals });
+    return isTakenBack ? reversals + 1 : reversals;
 }
 
 /** Pulumi cannot uninstall a release that it has never saved. @param charts the configured ones */

@@ -114,13 +114,13 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     const balanced = balancers.setBackEnds(masters, joined.all);
     etcd?.publishEndpoints(masters, joined);
     configureSnapshotStore(run, etcd, joined);
-    publishCaBundle(onMasterAfter([joined.on(on), ...updated.all]));
     encryptAgain(onMasterAfter([...joined.all, ...updated.all]), child);
 
     // Workers are prepared from the start, unless they have a new disk. Update the running ones in batches, while new ones join.
     const workers = prepareWorkers(shared, { forNewDisks: onMasterAfter([granted]) }, child);
     const prepared = workers.map((worker) => worker.prepared);
     const dnsAndProxy = updateKubeadmAddons(onMasterAfter([joined.on(on), ...updated.all]), prepared, child);
+    publishCaBundle(onMasterAfter([joined.on(on), ...updated.all, ...dnsAndProxy]));
     const beforeWorkers = [granted, ...balancers.ready, ...updated.all, ...dnsAndProxy];
     updateWorkers(plan, workers, initialized, beforeWorkers);
     const paused = keepPausedWorkers(run, shared, [initialized, ...beforeWorkers]);
@@ -134,7 +134,7 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     const hosts = [...masters, ...workers, ...balancers.all, ...(etcd?.members ?? [])];
     patchHosts(run, shared, hosts, allAbove());
     recovery?.record(cluster, allAbove());
-    guardDeletion(onMasterAfter([...allAbove(), ...paused.map(({ kept }) => kept)]), shared.wholeCluster, child);
+    guardDeletion(onMasterAfter([...allAbove(), ...paused]), shared.wholeCluster, child);
     const everything = [run.resourcesSoFar(), tainted, addons.objectResources()];
     const check = (previous: PreviousCluster): Promise<void> => checkLast(run, previous, changes);
     const finished = beforeDeletes(run, changes, everything, check, async (previous) => {
@@ -228,13 +228,12 @@ export class KubeadmCluster extends pulumi.ComponentResource {
 
         this.firstMaster = firstMaster;
         this.masters = keyedByName(masters);
-        // A paused worker has only its component, which is enough for `dependsOn`.
-        const ofPaused = paused.map(({ config, component }) => [config.name, component as Worker]);
-        this.workers = { ...keyedByName(workers), ...Object.fromEntries(ofPaused) };
+        // A paused worker has no `host` and no `prepared`, but serves for `dependsOn`.
+        this.workers = keyedByName([...workers, ...(paused as unknown as Worker[])]);
         this.loadBalancers = keyedByName(balancers.all);
         this.externalEtcd = etcd;
         this.addons = parts.addons;
-        [firstMaster, ...masters, ...workers, ...balancers.all, ...(etcd ? [etcd] : [])].forEach(hideFields);
+        [firstMaster, ...masters, ...workers, ...paused, ...balancers.all, ...(etcd ? [etcd] : [])].forEach(hideFields);
 
         const accepted = acceptedRecord(run, parts);
         this.endpoint = plan.endpoint;

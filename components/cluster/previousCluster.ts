@@ -76,8 +76,11 @@ export interface ChangeRecord {
     attempt: number;
     /** The nodes that are to leave. */
     leaving: string[];
-    /** The hosts that must work in the end, because they join or restart, or because they might be removed already. */
-    hosts: string[];
+    /**
+     * The hosts that must work in the end, each with a fingerprint of its steps before the run. If that is the same afterwards, the
+     * run has not got to the host. It is empty if an earlier run has.
+     */
+    hosts: Record<string, string>;
     /** Those of the last complete run before it, which each node has at least. */
     from?: Foundations;
 }
@@ -137,7 +140,7 @@ export function previousCluster(state: ResourceOutputs, cluster: string, id?: st
         changes: {
             attempt: 0,
             leaving: [],
-            hosts: [],
+            hosts: {},
             ...((stashed("changes") ?? stashed(formerChangeRecord)) as object),
             ended: Number(stashed("changes-ended") ?? stashed(`${formerChangeRecord}-ended`) ?? 0),
         },

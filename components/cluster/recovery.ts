@@ -4,6 +4,9 @@ import { type KubernetesObject, nameOf } from "../addons/manifest";
 import { RecoveredKeys } from "../pki/recovered";
 import type { PreviousCluster } from "./previousCluster";
 
+export const noPauseInRecovery =
+    "A paused worker keeps what the state has of it, and the lost state had that. Nothing was changed. Remove 'paused' and switch the worker on, or set 'lost: true' on it.";
+
 /**
  * A cluster that `recover --state` has taken into this stack. Its first `pulumi up` creates all resources: the steps find
  * that their hosts have joined, and the add-ons take over what is in the cluster.

@@ -4,7 +4,7 @@ import { unquoted, writeYaml } from "../../config/files/writeYaml";
 import { pausedWorkers } from "../../config/pools";
 import type { NodeConfig } from "../../config/schema/cluster";
 import { kubeletFields, kubeProxyFields } from "../../config/schema/componentFields";
-import { isCandidate } from "../../config/schema/kubernetesVersions";
+import { isCandidate, minorOf } from "../../config/schema/kubernetesVersions";
 import { nodeAddress, nodeAddresses } from "../../config/schema/nodeAddress";
 import { withBooleanWords } from "../../config/validation/booleanWords";
 import { namedPreflightErrors } from "../../config/validation/preflightErrors";
@@ -100,12 +100,14 @@ export function workerJoinConfiguration(plan: ClusterPlan, host: NodeConfig): st
  */
 export function upgradeConfiguration(plan: ClusterPlan, host: NodeConfig, role: "master" | "worker"): string {
     const ignored = namedPreflightErrors(plan.kubeadm.ignorePreflightErrors);
+    // kubeadm would roll kube-proxy out to the paused workers, too. hosts/steps/follow-addons.sh leaves them out.
+    // The phase came with 1.32. Source: https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-upgrade-phase/
+    const leavesAddons = !plan.adopted && pausedWorkers(plan).length > 0 && minorOf(plan.kubernetesVersion) >= 32;
     const own = {
         ...(ignored.length > 0 ? { ignorePreflightErrors: ignored } : {}),
         ...patches(plan, host, role),
         ...(role === "master" ? { etcdUpgrade: false } : {}),
-        // kubeadm would roll kube-proxy out to the paused workers, too. hosts/steps/follow-addons.sh leaves them out.
-        ...(role === "master" && !plan.adopted && pausedWorkers(plan).length > 0 ? { skipPhases: ["addon"] } : {}),
+        ...(role === "master" && leavesAddons ? { skipPhases: ["addon"] } : {}),
     };
     const candidate = isCandidate(plan.kubernetesVersion) ? { allowRCUpgrades: true } : {};
     const apply = { kubernetesVersion: `v${plan.kubernetesVersion}`, ...candidate, ...own };

@@ -219,7 +219,7 @@ function hostStatusOf(
         disabledUnits: wordsOf(facts.disabled),
         ...(nextBoot && { nextBoot }),
         faults,
-        differences,
+        differences: withoutDowngrade(differences),
         ...(facts.reboot !== undefined && { reboot: wordsOf(facts.reboot) }),
     };
 }
@@ -238,6 +238,16 @@ function withPause(
         ...rest,
         paused: { lacks: [...new Set([...version, ...lacks])], ...(certificateEnd && { certificateEnd }) },
     };
+}
+
+/** After an upgrade by hand, the former files would not fit the programs and etcd's data. */
+function withoutDowngrade(differences: Difference[]): Difference[] {
+    const hasOtherPrograms = differences.some(({ setting }) => /\/bin\/kube(adm|let)$/.test(setting));
+    return differences.map(({ restorable, ...one }) =>
+        restorable && !(hasOtherPrograms && /\/(manifests|kubelet)[/.]/.test(one.setting))
+            ? { ...one, restorable }
+            : one,
+    );
 }
 
 function nodeStatusOf(node: NodeAnswer, wanted: WantedNode): NodeStatus {

@@ -33,6 +33,8 @@ export function serviceProblems(host: HostStatus, status: ClusterStatus): Findin
     return ofMembership.length > 0
         ? ofMembership
         : [
+              // A Node tells more than SSH does.
+              ...(host.failedAt === "connection" && !host.node ? silence(host, status) : []),
               ...stoppedUnits(host, status),
               ...nodeProblems(host, status),
               ...apiServerProblems(host, status),
@@ -110,12 +112,17 @@ function problemsInPause(host: HostStatus, pause: PauseStatus, status: ClusterSt
 }
 
 function problemsInUse(host: HostStatus, status: ClusterStatus, now: number): Finding[] {
-    const { silent = "", failedAt, membership, troubles = [] } = host;
+    const { failedAt, membership, troubles = [] } = host;
     return [
         ...troubles,
-        ...(failedAt ? [red(`${failedAtInWords(failedAt)}: ${silent}`, adviceForSilentHost(host, status))] : []),
+        ...silence(host, status),
         ...(failedAt && !membership ? [] : reportedProblems(host, status, now)),
     ];
+}
+
+function silence(host: HostStatus, status: ClusterStatus): Finding[] {
+    const { failedAt, silent } = host;
+    return failedAt ? [red(`${failedAtInWords(failedAt)}: ${silent}`, adviceForSilentHost(host, status))] : [];
 }
 
 function membershipProblems({ membership, node }: HostStatus): Finding[] {

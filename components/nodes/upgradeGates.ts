@@ -61,6 +61,14 @@ export class UpgradeGates {
         this.gateAfter(node, resumed, this.round(generation));
     }
 
+    /** Keeps those of a paused worker. As new resources, they would run again for its last upgrade. @param saved their names in the state, without the cluster's */
+    keep(node: string, saved: { has(name: string): boolean }): void {
+        const ignoreChanges = ["create", "update", "environment", "stdin"];
+        for (const name of [`upgrade-after-${node}`, `maintenance-after-${node}`].filter((one) => saved.has(one))) {
+            new local.Command(`${this.cluster}-${name}`, {}, { ...this.opts, ignoreChanges });
+        }
+    }
+
     /** Adds the gates behind these steps, for a step that must wait for both. */
     behind(steps: pulumi.Resource[]): pulumi.Resource[] {
         return [...new Set([...steps, ...steps.flatMap((step) => this.passed.get(step) ?? [])])];

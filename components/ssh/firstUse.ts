@@ -23,6 +23,11 @@ export class FirstUse {
         return key;
     }
 
+    /** The names of the hosts whose connections need this key. */
+    hostsBehind(owner: string): string[] {
+        return [...this.owners].filter(([, owners]) => owners.has(owner)).map(([name]) => name);
+    }
+
     isUsedBy(name: string): boolean {
         return this.owners.has(name);
     }

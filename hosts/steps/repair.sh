@@ -25,10 +25,13 @@ set -euo pipefail
 readonly of_containerd='/containerd/[a-z-]+\.toml$' of_kubelet='/kubelet[./]'
 readonly of_static_pods='/kubernetes/(manifests/|files/|pki/|controller-manager\.conf|scheduler\.conf)'
 
+# Without its log, the member of the first master would begin a new, empty cluster.
+lacks_etcd_data() { [[ -e $etcd_manifest || $SETTINGS == *"$etcd_manifest"* ]] && [ ! -d "$(member_data)/member/wal" ]; }
+
 finish() {
   end_guard
   if [ -n "$ETCD_SOURCES" ]; then end_lone_etcd; fi
-  start_stopped_kubelet
+  lacks_etcd_data || start_stopped_kubelet
   remove_identity
 }
 
@@ -82,6 +85,16 @@ run modprobe --all overlay br_netfilter || true
 restore_settings "$(chosen_settings . | grep -vE "$of_containerd|$of_kubelet|$of_static_pods" || true)"
 restore_service containerd "$(chosen_settings "$of_containerd")"
 verify_containerd || refuse_failed_service containerd
+is_rebuilt=no
+if lacks_etcd_data; then
+  [ -n "$ETCD_SOURCES" ] || die "its etcd member has no data, so kubelet is not started" \
+    "run $(repair_command "$NODE_NAME"), which rebuilds the member if the others have a quorum; else follow docs/recovery.md"
+  stop_static_pods
+  restore_settings "$(chosen_settings "$of_static_pods")"
+  SETTINGS=$(chosen_settings . | grep -vE "$of_static_pods" || true)
+  rebuild_member "$ETCD_SOURCES" "$ETCD_DAMAGED"
+  is_rebuilt=yes
+fi
 if [ "$ROLE" = worker ]; then
   restore_service kubelet "$(chosen_settings "$of_kubelet|$of_static_pods")"
 else
@@ -93,11 +106,12 @@ pod_files=$(chosen_settings "$of_static_pods")
 if [ "$ROLE" != worker ] && [ -n "$pod_files" ]; then restore_static_pods "$pod_files"; fi
 verify_kubelet || refuse_failed_service kubelet
 
-if [ -n "$ETCD_SOURCES" ] && ! within 45 has_leader; then rebuild_member "$ETCD_SOURCES" "$ETCD_DAMAGED"; fi
+# A member that ends again and again may see the leader for a moment.
+if [ -n "$ETCD_SOURCES" ] && [ "$is_rebuilt" = no ] && ! within 45 steady 10 has_leader; then rebuild_member "$ETCD_SOURCES" "$ETCD_DAMAGED"; fi
 # Members that were all down have no quorum until more of them are repaired.
 if [ "$HAS_QUORUM" = yes ] || { [ "$ROLE" != worker ] && within 45 has_leader; }; then
   case $ROLE in
-    etcd) await 120 "this host's etcd member answers for 10 s" steady 10 own_member_serves ;;
+    etcd) await 180 "this host's etcd member answers for 10 s" steady 10 own_member_serves ;;
     master) await 240 "the control plane of this host is healthy for 10 s" steady 10 control_plane_healthy ;;
   esac
   if [ "$ROLE" != etcd ]; then restore_node; fi

@@ -3,6 +3,7 @@
 # lists the others.
 # Source: https://kubernetes.io/docs/tasks/tls/manual-rotation-of-ca-certificates/
 set -euo pipefail
+. "$STEP_LIB/control-plane/paused-nodes.sh"
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/wait.sh"
@@ -62,11 +63,13 @@ restart() {
     run kube --namespace "$namespace" patch "$workload" --patch "{\"spec\":{\"template\":{\"metadata\":{\"annotations\":{\"$annotation\":\"$cas\"}}}}}" \
       || die "$1 could not be restarted"
   fi
-  if [[ -e /run/kubeadm-ha/paused-nodes && $workload == daemonset/* ]]; then
+  if [[ -e $paused_nodes && $workload == daemonset/kube-proxy ]] && has_own_rollout; then
+    replace_kube_proxies "$annotation" "$cas"
+  elif [[ -e $paused_nodes && $workload == daemonset/* ]]; then
     say "does not wait for $1, because a paused worker may hold it up. The run that ends the pause does"
   elif is_required "$1"; then
     run kube_within 600 --namespace "$namespace" rollout status "$workload" || die "$1 has not restarted within 10 minutes" \
-      "look at its pods (kubectl --namespace $namespace describe pods), then run 'pulumi up' again"
+      "if a worker is off, set 'paused: true' on it; else 'kubectl --namespace $namespace describe pods' says why: fix that, then run 'pulumi up' again"
   else
     run kube_within 300 --namespace "$namespace" rollout status "$workload" \
       || say "$1 has not restarted yet. Before the next phase, see that all its pods have (kubectl --namespace $namespace rollout status $workload)"

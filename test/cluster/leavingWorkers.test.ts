@@ -72,7 +72,7 @@ describePart("removing workers", { hosts: ["m1", "w1"] }, () => {
         );
         await cluster.lose("w1");
         cluster.noticesLossOf("w1", "w2");
-        cluster.upFails({ workers: [] }, /No host was changed.*w1 does not answer.*so that it can leave/s);
+        cluster.upFails({ workers: [] }, /w1 does not answer.*so that it can leave/s);
     });
 
     it("removes both, and keeps the files of other programs", async () => {

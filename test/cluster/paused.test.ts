@@ -17,7 +17,7 @@ describePart("paused workers", { version: from, hosts: ["m1", "w1", "w2"], appli
         cluster.upWithHosts({ w2: { pool: "later" }, w3: { host: cluster.addressOf("m5") } }, withPool(false));
         await cluster.lab.crash("w1");
         await cluster.lab.ssh("m1", "rm -f /var/log/kubeadm-ha/*.log");
-        cluster.upFails(change(), /No host was changed.*w1 does not answer.*set 'paused: true'/s);
+        cluster.upFails(change(), /No host was changed/, /w1 does not answer.*set 'paused: true'/s);
         assert.equal((await cluster.lab.ssh("m1", "ls /var/log/kubeadm-ha")).stdout, "");
     });
 

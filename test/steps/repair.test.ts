@@ -1,4 +1,5 @@
 import { strict as assert } from "node:assert";
+import { HostFolder } from "../support/hostFolder";
 import { assertConsistsOf, assertRefused } from "../support/steps/checks";
 import { addresses } from "../support/steps/configs";
 import { describeChange } from "../support/steps/describeChange";
@@ -51,6 +52,15 @@ describe("a repair", () => {
         assertConsistsOf(cluster, ["e1", "e2", "e3"], []);
     });
 
+    it("starts no kubelet on a first master whose data is gone, until its member is rebuilt", async () => {
+        const cluster = await stackedCluster();
+        cluster.switchOff("m1");
+        cluster.shell("m1", "rm -r /var/lib/etcd/member");
+        await assertRefused(cluster, [repair("m1")], /has no data, so kubelet is not started/);
+        await cluster.run(rebuild("m1", ["m2", "m3"]));
+        assertConsistsOf(cluster, masters, [...masters, "w1"]);
+    });
+
     it("keeps a member that only had no kubelet, and one of an etcd without a quorum", async () => {
         const cluster = await stackedCluster();
         cluster.switchOff("m3");
@@ -68,6 +78,7 @@ describe("a repair", () => {
 
     it("restores a worker's file and its Node, and keeps the changed file", async () => {
         const cluster = await stackedCluster();
+        new HostFolder(cluster.host("w1").path); // the command brings all scripts
         const before = cluster.shell("w1", `cat ${kubeletSettings}`);
         cluster.shell(
             "w1",

@@ -10,6 +10,7 @@ import { configuredKeys } from "../../adoption/broughtKeys";
 import type { ClusterInputs } from "../clusterInputs";
 import { withoutStandIns } from "../lateAddresses";
 import type { PreviousCluster } from "../previousCluster";
+import { noPauseInRecovery } from "../recovery";
 import type { Findings, LastState, Run } from "../run";
 import { checkVersion } from "../versionSkew";
 import { refuseFailingJoins } from "./failingJoins";
@@ -39,6 +40,9 @@ export async function checkAgainstState(run: Run, last: LastState): Promise<Find
     const broughtKeys = checkBroughtKeys(inputs, previous);
     const upgrade = checkVersion(plan, previous);
     const machines = await readMachines(inputs, previous, state);
+    if (inputs.recovery?.isPending && pausedWorkers(plan).length > 0) {
+        throw new pulumi.RunError(noPauseInRecovery);
+    }
     const paused = pauseRecords(inputs, previous);
     refuseMissedChanges(plan, previous, paused, machines);
     const refusals = pulumi.runtime.isDryRun()

@@ -1,8 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../../config/clusterPlan";
-import { pausedWorkers } from "../../../config/pools";
+import { activeWorkers, pausedWorkers } from "../../../config/pools";
 import type { NodeConfig } from "../../../config/schema/cluster";
 import { minorOf } from "../../../config/schema/kubernetesVersions";
+import { mostMinorsBehind } from "../../../config/upgradePolicy";
 import { kubeletSettings } from "../../hostFiles/kubeadmConfiguration";
 import { hasNewInstance, type MachineFacts } from "../../machines/machineRecord";
 import { settingsDigest } from "../../nodes/node";
@@ -14,9 +15,6 @@ import type { ClusterInputs } from "../clusterInputs";
 import { isDue } from "../maintenanceProgress";
 import { leavingNodes, type PreviousCluster } from "../previousCluster";
 import { someNames } from "../someNames";
-
-/** Source: https://kubernetes.io/releases/version-skew-policy/#kubelet */
-const mostMinorsBehind = 3;
 
 /** A node can be one phase away from the masters. */
 const phases = [undefined, "trust", "sign"];
@@ -90,22 +88,30 @@ export function refuseMissedChanges(
     machines: MachineFacts[],
 ): void {
     const { kubernetesVersion, endpoint, pki } = plan;
-    const where = (matches: (name: string, has?: Foundations) => unknown): string[] =>
-        [...records].filter(([name, { foundations }]) => matches(name, foundations)).map(([name]) => name);
+    const where = (matches: (name: string, has?: Foundations) => unknown, among = [...records]): string[] =>
+        among.filter(([name, { foundations }]) => matches(name, foundations)).map(([name]) => name);
+    // Workers catch up after the masters have changed, which is too late for these.
+    const resumed = [...previous.paused].filter(([name]) => activeWorkers(plan).some((worker) => worker.name === name));
+    const behind = [...records, ...resumed];
+    const listed = new Set(previous.applied?.config.workers?.map(({ name }) => name));
+    const isReplacing = leavingNodes(plan, previous).some(({ role }) => role === "worker");
+    const successors = pausedWorkers(plan).filter(
+        ({ name }) => isReplacing && !listed.has(name) && !previous.joined.has(name),
+    );
     const minorsBehind = (name: string): number =>
         minorOf(kubernetesVersion) - minorOf(previous.hosts.get(name)?.kubernetesVersion ?? kubernetesVersion);
     const missesPhase = ({ generation, rotate }: Foundations): boolean =>
         generation !== pki.generation || Math.abs(phases.indexOf(rotate) - phases.indexOf(pki.rotate)) > 1;
-    const earlier = "Take that change back, and let it catch up first";
+    const earlier = "Take that change back, and let it catch up in a run of its own";
     const refusals: [workers: string[], what: string, ways: string][] = [
-        [where((_, has) => has && missesPhase(has)), "this phase of the CA rotation", earlier],
+        [where((_, has) => has && missesPhase(has), behind), "this phase of the CA rotation", earlier],
         [
             where((_, has) => has?.endpoint && has.endpoint !== endpoint),
             `the new endpoint ${endpoint}`,
             "Remove 'paused' in this run, or keep the former endpoint",
         ],
         [
-            where((name) => minorsBehind(name) > mostMinorsBehind),
+            where((name) => minorsBehind(name) > mostMinorsBehind, behind),
             `Kubernetes ${kubernetesVersion}, which is more than ${mostMinorsBehind} minor versions ahead of its own`,
             earlier,
         ],
@@ -121,6 +127,12 @@ export function refuseMissedChanges(
             ([workers, what, ways]) =>
                 `${someNames(workers)}: a paused worker cannot miss ${what}. ${ways}. To give it up, set 'lost: true' on it.`,
         );
+    if (successors.length > 0) {
+        const names = someNames(successors.map(({ name }) => name));
+        lines.push(
+            `${names}: a new worker that is paused does not join, so it cannot replace one that leaves. Set 'paused: false' on it, or keep the former one.`,
+        );
+    }
     if (lines.length > 0) {
         throw new pulumi.RunError(
             [...lines, "No host was changed. See docs/operations/upgrades.md, Pause workers."].join("\n"),

@@ -1,12 +1,13 @@
 import { pausedWorkers } from "../../../config/pools";
+import { shortDigest } from "../../hostFiles/shortDigest";
 import { nextRecord } from "../../machines/machineRecord";
 import { revealed } from "../../pulumi/markedSecrets";
 import { kindOf, stepResource } from "../../pulumi/resourceNames";
-import { steps, storedArguments } from "../../pulumi/steps";
+import { type StepName, steps, storedArguments } from "../../pulumi/steps";
 import type { Connection, ConnectionArgs } from "../../ssh/connection";
 import type { DueStep } from "../../ssh/plannedSteps";
 import type { DueRollouts } from "../../workloads/rolloutWaits";
-import { addedNodes } from "../previousCluster";
+import { addedNodes, type PreviousCluster } from "../previousCluster";
 import type { CheckedState, Run } from "../run";
 
 /** A host on which the run has something to do. */
@@ -64,9 +65,40 @@ export function hostsThatMustWork(
     });
     const removed = plan.lost.filter(({ name }) => previous.joined.has(name));
     return [
-        ...due.filter((step) => isNew(step) || hasOtherSettings(step)).map(({ host }) => host),
+        ...due
+            .filter((step) => isNew(step) || hasOtherSettings(step) || step.step === "maintain-etcd")
+            .map(({ host }) => host),
         ...[...rebuilt, ...removed].map(({ name }) => name),
         ...addedNodes(plan, previous),
         ...Object.values(rollouts).flatMap(({ nodes }) => nodes),
     ];
+}
+
+/** The steps that let a host join or restart. */
+const restarting: StepName[] = [
+    "join",
+    "join-etcd",
+    "back-ends",
+    "node",
+    "maintain-etcd",
+    "containerd",
+    "patch",
+    "resume",
+];
+
+/** Returns a function whose value for a host changes when a run has got to that host. */
+export function fingerprintsIn({ steps: saved, machines }: PreviousCluster): (host: string) => string {
+    const byName = new Map(saved.map((step) => [step.name, step]));
+    return (host) => {
+        const names = [
+            ...restarting.map((step) => stepResource(host, step)),
+            stepResource(host, "rejoin", machines.get(host)?.rebuilds),
+        ];
+        const found = names.map((name) => byName.get(name));
+        return shortDigest(
+            JSON.stringify(
+                found.map((step) => step && [revealed(step.outputs.update), step.attempt, step.outputs.digest === ""]),
+            ),
+        );
+    };
 }

@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { activeWorkers } from "../../../config/pools";
 import { formerChangeRecord } from "../../pulumi/earlierStates";
 import { unknownText } from "../../ssh/projectFiles";
 import type { NodeObject } from "../../workloads/objects";
@@ -8,7 +9,7 @@ import { WorkloadWatch } from "../../workloads/workloadWatch";
 import { reachedFoundations } from "../checks/pausedWorkers";
 import { type ChangeRecord, leavingNodes } from "../previousCluster";
 import type { CheckedState, Run } from "../run";
-import { type ChangedHost, changedHosts, hostsThatMustWork } from "./changedHosts";
+import { type ChangedHost, changedHosts, fingerprintsIn, hostsThatMustWork } from "./changedHosts";
 import { dueRollouts } from "./dueRollouts";
 
 /** What this run changes on hosts, and what it continues. */
@@ -48,8 +49,14 @@ async function record(run: Run, checked: CheckedState): Promise<RecordedChanges>
     const rollouts = dueRollouts(plan, previous);
     const leaving = leavingNodes(plan, previous).map(({ name }) => name);
     // A removal drains after the end is saved. So it counts as unfinished when its nodes are back in the configuration.
-    const isUnfinished = ended !== last.attempt || stayingNodes(run).some(({ name }) => last.leaving.includes(name));
-    const inherited = ended === last.attempt ? [] : last.hosts;
+    const isBack = [...plan.masters, ...plan.workers].some(({ name }) => last.leaving.includes(name));
+    // A worker may have been paused in the middle of its drain.
+    const isUnfinished =
+        ended !== last.attempt || isBack || activeWorkers(plan).some(({ name }) => previous.paused.has(name));
+    const fingerprintOf = fingerprintsIn(previous);
+    const inherited = Object.keys(ended === last.attempt ? {} : last.hosts).filter(
+        (name) => last.hosts[name] !== fingerprintOf(name),
+    );
     const mustWork = [...new Set([...inherited, ...hostsThatMustWork(run, checked, hosts, rollouts)])].sort();
     const isNew = isUnfinished || hosts.length > 0 || leaving.length > 0;
     const attempt = last.attempt + Number(isNew);
@@ -64,7 +71,10 @@ async function record(run: Run, checked: CheckedState): Promise<RecordedChanges>
         return new pulumi.Stash(`${run.inputs.name}-changes${suffix}`, { input }, { parent: run.cluster, aliases });
     };
     const from = reachedFoundations(previous);
-    const next: ChangeRecord = { attempt, leaving: leaving.sort(), hosts: mustWork, ...(from && { from }) };
+    const prints = Object.fromEntries(
+        mustWork.map((name) => [name, inherited.includes(name) ? "" : fingerprintOf(name)]),
+    );
+    const next: ChangeRecord = { attempt, leaving: leaving.sort(), hosts: prints, ...(from && { from }) };
     const saved = save("", isNew ? next : last);
     const isSaved = isNew && (await work.saved<ChangeRecord>(saved))?.attempt === attempt;
     return {
@@ -99,5 +109,5 @@ export async function clearDrains(run: Run, { waits, recorded }: Changes): Promi
 }
 
 function stayingNodes({ plan }: Run): { name: string; drained: boolean }[] {
-    return [...plan.masters, ...plan.workers];
+    return [...plan.masters, ...activeWorkers(plan)];
 }

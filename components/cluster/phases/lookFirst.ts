@@ -22,15 +22,17 @@ export function lookFirst(run: Run, { recorded }: Changes): Promise<void> {
         }
         const failures = await reachHosts(await connectionsOf(hosts, run, checked), announcer(run));
         const silent = hosts.filter(({ name }) => failures.has(name));
+        if (silent.length > 0) {
+            // This comes first, because a saved plan does not allow what follows.
+            const lines = silent.map(({ name }) => inWords(name, failures.get(name) as Failure, run, checked));
+            await pulumi.log.warn(masked(lines.join("\n")), run.cluster);
+        }
         const isLeftOut = await Promise.all(silent.map((host) => isExcluded(host, attempt, run)));
         const needed = silent.filter((_, index) => !isLeftOut[index]).map(({ name }) => name);
         if (needed.length > 0) {
             await end(!isUnfinished);
-            const lines = needed.map((name) => inWords(name, failures.get(name) as Failure, run, checked));
             throw new pulumi.RunError(
-                masked(
-                    [`No host was changed, because this run cannot reach ${someNames(needed)}.`, ...lines].join("\n"),
-                ),
+                `No host was changed, because this run cannot reach ${someNames(needed)}. The warning about that says what to do.`,
             );
         }
     });

@@ -12,9 +12,12 @@ import type { CheckedState, Run } from "../run";
 export function createMachines(run: Run): Map<string, Machine> {
     const { inputs, work } = run;
     const paused = new Set(pausedWorkers(run.plan).map(({ name }) => name));
+    const isOnlyForPaused = (owner: string): boolean =>
+        paused.size > 0 && inputs.access.firstUse.hostsBehind(owner).every((name) => paused.has(name));
     inputs.access.firstUse.readFrom((owner, to) =>
         run.afterChecks(
-            async (checked) => recordedKey(owner, checked) ?? (paused.has(owner) ? undefined : readKey(owner, to, run)),
+            async (checked) =>
+                recordedKey(owner, checked) ?? (isOnlyForPaused(owner) ? undefined : readKey(owner, to, run)),
         ),
     );
     return new Map(

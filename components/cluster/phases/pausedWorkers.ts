@@ -11,33 +11,39 @@ import type { HostStep } from "../../ssh/hostStep";
 import { keepStep } from "../../ssh/keptStep";
 import type { CheckedState, Run } from "../run";
 
-export interface PausedWorker {
-    config: NodeConfig;
-    component: pulumi.Resource;
-    /** The same, as soon as it has its resources. */
-    kept: Promise<pulumi.Resource>;
+/** Has the resources of a worker exactly as the state has them, and none that runs. */
+export class PausedWorker extends NodeComponent {
     /** Undefined if it has not joined. */
-    joined: Promise<HostStep | undefined>;
+    readonly joined: Promise<HostStep | undefined>;
+
+    constructor(
+        readonly config: NodeConfig,
+        run: Run,
+        context: ClusterContext,
+        after: pulumi.Resource[],
+    ) {
+        super(workerType, `${context.cluster}-${config.name}`, { parent: run.cluster });
+        // The user's CA would have to sign it again otherwise.
+        if (context.pki.given) {
+            context.pki.nodeCertificate(config.name, { parent: this });
+        }
+        const earlier = [...after, ...(run.inputs.sources.get(config.name) ?? [])];
+        this.joined = run.afterChecks((checked) => keepResources(config.name, this, earlier, checked, context));
+    }
+
+    /** The SDK waits for this before it looks for the children, if a resource depends on the component. */
+    protected override async initialize(): Promise<void> {
+        await Promise.resolve(); // the SDK calls this within the constructor
+        await this.joined.catch(() => {}); // the cluster's outputs report a failure
+    }
 }
 
 /** A later one depends on the earlier ones, as in a worker that is not paused. So its entry can be removed without another run. */
 const order: Kind[] = ["host", "reset", "hold", "node", "leave", "leave-hold", "join"];
 
-/**
- * Keeps the resources of paused workers exactly as the state has them, and adds none that runs.
- * @param after what other workers wait for, so that a paused one leaves before that
- */
+/** @param after what other workers wait for, so that a paused one leaves before that */
 export function keepPausedWorkers(run: Run, context: ClusterContext, after: pulumi.Resource[]): PausedWorker[] {
-    return pausedWorkers(run.plan).map((config) => {
-        const component = new NodeComponent(workerType, `${context.cluster}-${config.name}`, { parent: run.cluster });
-        // The user's CA would have to sign it again otherwise.
-        if (context.pki.given) {
-            context.pki.nodeCertificate(config.name, { parent: component });
-        }
-        const earlier = [...after, ...(run.inputs.sources.get(config.name) ?? [])];
-        const joined = run.afterChecks((checked) => keepResources(config.name, component, earlier, checked, context));
-        return { config, component, joined, kept: run.work.start(joined.then(() => component)) };
-    });
+    return pausedWorkers(run.plan).map((config) => new PausedWorker(config, run, context, after));
 }
 
 /** Returns the worker's join. */
@@ -46,7 +52,7 @@ function keepResources(
     parent: pulumi.Resource,
     after: pulumi.Resource[],
     { previous, paused }: CheckedState,
-    { cluster, plan, wholeCluster }: ClusterContext,
+    { cluster, plan, wholeCluster, gates }: ClusterContext,
 ): HostStep | undefined {
     // "w1-check-join" may be the join of a host "w1-check".
     const longer = [...previous.hosts.keys(), ...plan.workers.map(({ name }) => name)].filter((name) =>
@@ -57,6 +63,7 @@ function keepResources(
     for (const name of previous.stashes.filter((one) => ![undefined, "paused"].includes(kindOfOwn(one)))) {
         new pulumi.Stash(`${cluster}-${name}`, { input: "" }, { parent, ignoreChanges: ["input"] });
     }
+    gates.keep(worker, previous.reports);
     const record = paused.get(worker);
     if (record) {
         new pulumi.Stash(

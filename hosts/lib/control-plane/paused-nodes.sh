@@ -25,36 +25,40 @@ update_kube_proxy_beside_paused() {
   { document ConfigMap <<<"$1" | run in_system replace --filename - \
     && document DaemonSet <<<"$1" | kubectl patch --local --filename - --type merge --patch "$patch" --output json | run in_system replace --filename -; } \
     || die "kube-proxy could not be updated"
-  replace_kube_proxies "$digest"
+  replace_kube_proxies "$pause_annotation" "$digest"
 }
 
-# Prints "NODE POD True|False DIGEST" for each pod of kube-proxy on a node that is not paused.
+# kube_proxies ANNOTATION: prints "NODE,POD,True|False,VALUE" for each pod of kube-proxy that stays, on a node that is not paused.
 kube_proxies() {
   in_system get pods --selector k8s-app=kube-proxy --output \
-    "jsonpath={range .items[*]}{.spec.nodeName} {.metadata.name} {.status.conditions[?(@.type==\"Ready\")].status} {.metadata.annotations.$pause_annotation}{\"\\n\"}{end}" \
-    | awk 'NR == FNR { paused[$1]; next } !($1 in paused)' "$paused_nodes" -
+    "jsonpath={range .items[*]}{.spec.nodeName},{.metadata.name},{.status.conditions[?(@.type==\"Ready\")].status},{.metadata.annotations.$1},{.metadata.deletionTimestamp}{\"\\n\"}{end}" \
+    | awk -F, 'NR == FNR { paused[$1]; next } !($1 in paused) && $5 == ""' "$paused_nodes" -
 }
 
-# replace_kube_proxies DIGEST: replaces a tenth of the pods at a time. A node keeps its rules meanwhile.
+# replace_kube_proxies ANNOTATION VALUE: replaces the pods that lack it, a tenth at a time. A node keeps its rules meanwhile.
 replace_kube_proxies() {
   local pods batch
   while true; do
-    pods=$(kube_proxies 2>>"$STEP_LOG") || die "the pods of kube-proxy cannot be read from the API server at $ENDPOINT"
-    batch=$(awk -v digest="$1" -v size=$((($(wc -l <<<"$pods") + 9) / 10)) 'NF && $4 != digest && count++ < size' <<<"$pods")
+    pods=$(kube_proxies "$1" 2>>"$STEP_LOG") || die "the pods of kube-proxy cannot be read from the API server at $ENDPOINT"
+    batch=$(awk -F, -v digest="$2" -v size=$((($(wc -l <<<"$pods") + 9) / 10)) 'NF && $4 != digest && count++ < size' <<<"$pods")
     [ -n "$batch" ] || return 0
     # shellcheck disable=SC2046  # one word for each pod
-    run in_system delete pods --wait=false $(cut -d' ' -f2 <<<"$batch") || die "the pods of kube-proxy could not be deleted"
-    within 180 have_new_kube_proxy "$1" "$(cut -d' ' -f1 <<<"$batch")" \
-      || die "the new kube-proxy does not become ready on $(cut -d' ' -f1 <<<"$batch" | paste -sd ' ')" \
-        "if a worker is off, set 'paused: true' on it; else 'kubectl --namespace kube-system describe pods --selector k8s-app=kube-proxy' says why: correct that, then run 'pulumi up' again"
+    run in_system delete pods --wait=false $(cut -d, -f2 <<<"$batch") || die "the pods of kube-proxy could not be deleted"
+    within 180 have_new_kube_proxy "$1" "$2" "$(cut -d, -f1 <<<"$batch")" \
+      || die "the new kube-proxy does not become ready on $(cut -d, -f1 <<<"$batch" | paste -sd ' ')" \
+        "'kubectl --namespace kube-system describe pods --selector k8s-app=kube-proxy' says why: correct that, then run 'pulumi up' again"
   done
 }
 
-# have_new_kube_proxy DIGEST NODES
+# have_new_kube_proxy ANNOTATION VALUE NODES: only Ready nodes count. One that was paused may need its own step first.
 have_new_kube_proxy() {
-  local ready
-  ready=$(kube_proxies | awk -v digest="$1" '$3 == "True" && $4 == digest { print $1 }') && ! grep -vxFf <(echo "$ready") <<<"$2"
+  local finished nodes
+  finished=$(kube_proxies "$1" | awk -F, -v digest="$2" '$3 == "True" && $4 == digest { print $1 }') || return 1
+  nodes=$(in_system get nodes --output 'jsonpath={range .items[*]}{.metadata.name} {.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}') || return 1
+  [ -z "$(sed -n 's/ True$//p' <<<"$nodes" | grep -xFf <(echo "$3") | grep -vxFf <(echo "$finished"))" ]
 }
+
+has_own_rollout() { [ "$(in_system get daemonset kube-proxy --output 'jsonpath={.spec.updateStrategy.type}')" = OnDelete ]; }
 
 keep_coredns_off_paused() {
   local terms

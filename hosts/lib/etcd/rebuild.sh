@@ -16,7 +16,8 @@ readonly lib_rebuild=1
 # interruption, it begins again.
 rebuild_member() {
   local data added
-  data=$(argument "$etcd_manifest" data-dir)
+  data=$(member_data)
+  mkdir -p "$data"
   stop_static_pods
   end_lone_etcd
   etcd_endpoints=$1
@@ -36,8 +37,9 @@ rebuild_member() {
   start_kubelet
   rm -rf "$data/.rebuilt"
   keep_damaged_data "$data"
-  await 180 "this host's etcd member answers" own_member_serves
 }
+
+member_data() { argument "$etcd_manifest" data-dir 2>/dev/null | grep . || echo "$etcd_data"; }
 
 add_learner() {
   added=$(etcdctl member add "$(argument "$etcd_manifest" name)" --learner --peer-urls="$(argument "$etcd_manifest" initial-advertise-peer-urls)")

@@ -46,6 +46,7 @@ const variants = {
         masters: masters.map((master) => ({ ...master, instance: "a" })),
         workers: [host("w1", 21, { instance: "b" })],
     },
+    paused: { workers: [...workers, host("w2", 22, { paused: true })] },
     "external-ca": { pki: { external: externalCa } },
     adopted: { masters: [{ ...m1, adopt: true }, m2, m3], network: { cni: "none" }, containerd: { upgrade: true } },
     rotations: { encryption: { rotate: "write" }, pki: { rotate: "trust" }, protect: true },

@@ -202,6 +202,11 @@ describe("status of a cluster", () => {
             assert.doesNotMatch(planned(statusWith({ w1 })), /restores \/(etc\/b|usr)|\/etc\/a was/);
         });
 
+        it("restores no manifest after an upgrade by hand", () => {
+            const m2 = healthy("changed\t/etc/kubernetes/manifests/etcd.yaml\trestorable", "changed\t/usr/bin/kubeadm");
+            assert.match(planned(statusWith({ m2 })), /^There is nothing/);
+        });
+
         it("gives a Node what it lacks, and leaves the taints and cordons of others", () => {
             const m3 = ["node", "m3", "v1.37.2", "cordoned", "", "mine:NoSchedule", "Ready"].join("\t");
             assert.match(

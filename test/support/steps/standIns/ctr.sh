@@ -11,7 +11,7 @@ run_container() {
     'etcd '*/.rebuilt\ --initial-cluster-state=existing*)
       read -r standing token <"$cluster/members/$HOST"
       [ "$standing" = unstarted ] || fail_test "starts a new member that etcd does not expect"
-      mkdir -p "$data/.rebuilt/member/snap"
+      mkdir -p "$data"/.rebuilt/member/{snap,wal}
       : >"$data/.rebuilt/member/snap/db"
       echo "$token" | tee "$data/.rebuilt/member/token" >"$cluster/containers/$HOST.$2"
       echo "learner $token" >"$cluster/members/$HOST"

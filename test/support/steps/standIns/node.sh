@@ -78,7 +78,7 @@ become_only_member() {
 
 # write_member STANDING TOKEN
 write_member() {
-  mkdir -p "$data/member/snap"
+  mkdir -p "$data"/member/{snap,wal}
   : >>"$data/member/snap/db"
   echo "$2" >"$data/member/token"
   echo "$1 $2" >"$cluster/members/$HOST"
