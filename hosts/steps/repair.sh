@@ -85,6 +85,8 @@ run modprobe --all overlay br_netfilter || true
 restore_settings "$(chosen_settings . | grep -vE "$of_containerd|$of_kubelet|$of_static_pods" || true)"
 restore_service containerd "$(chosen_settings "$of_containerd")"
 verify_containerd || refuse_failed_service containerd
+# That of a killed repair would make the damaged member look healthy.
+if [ "$ROLE" != worker ]; then end_lone_etcd; fi
 is_rebuilt=no
 if lacks_etcd_data; then
   [ -n "$ETCD_SOURCES" ] || die "its etcd member has no data, so kubelet is not started" \

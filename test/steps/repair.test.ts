@@ -1,4 +1,5 @@
 import { strict as assert } from "node:assert";
+import { allScripts } from "../../components/ssh/hostScripts";
 import { HostFolder } from "../support/hostFolder";
 import { assertConsistsOf, assertRefused } from "../support/steps/checks";
 import { addresses } from "../support/steps/configs";
@@ -38,7 +39,7 @@ const keptData = (cluster, host) =>
 describeChange("the repair of the first master's damaged member", {
     given: damaged(stackedCluster, "m1"),
     steps: [rebuild("m1", ["m2", "m3"])],
-    always: [/promote/, /\.rebuilt\/member/],
+    always: [/start_lone_etcd/, /tasks kill/, /\.rebuilt\/member/],
     check(cluster) {
         assertConsistsOf(cluster, masters, [...masters, "w1"]);
         assert.match(keptData(cluster, "m1"), /damaged/);
@@ -78,7 +79,11 @@ describe("a repair", () => {
 
     it("restores a worker's file and its Node, and keeps the changed file", async () => {
         const cluster = await stackedCluster();
-        new HostFolder(cluster.host("w1").path); // the command brings all scripts
+        // The command brings all scripts. The sandbox has its own `step`, which runs only stand-ins.
+        new HostFolder(
+            cluster.host("w1").path,
+            allScripts().filter((script) => script !== "step"),
+        );
         const before = cluster.shell("w1", `cat ${kubeletSettings}`);
         cluster.shell(
             "w1",
