@@ -64,7 +64,7 @@ export const adviceOn = {
             ? `run '${repairCommand(status, name)}'`
             : kind === "new"
               ? `run 'mv ${setting} /root/' on this host`
-              : "copy it from a host of the same role, or from a backup";
+              : "restore it from a backup of this host";
         return `${undo}; or accept that with '/usr/local/lib/kubeadm-ha/step accept-changes </dev/null' on this host`;
     },
 

@@ -34,7 +34,7 @@ end_of() {
   local end
   # Otherwise openssl spends most of its time on reading the system's CAs.
   end=$(SSL_CERT_FILE=/dev/null openssl x509 -noout -enddate <<<"$2" 2>>"$STEP_LOG") || die "the certificate in $1 cannot be read on this host" \
-    "restore the file from a backup, or create it again with 'kubeadm init phase'; then run 'pulumi up' again"
+    "copy a CA's file from another master. Remove any other file, with its key, and run 'kubeadm init phase certs all --config $kubeadm_configuration' and 'kubeadm init phase kubeconfig all --config $kubeadm_configuration' on this host. Then run 'pulumi up' again"
   date --date "${end#*=}" +%s
 }
 

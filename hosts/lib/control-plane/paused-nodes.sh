@@ -52,10 +52,11 @@ replace_kube_proxies() {
 
 # have_new_kube_proxy ANNOTATION VALUE NODES: only Ready nodes count. One that was paused may need its own step first.
 have_new_kube_proxy() {
-  local finished nodes
+  local finished nodes waiting
   finished=$(kube_proxies "$1" | awk -F, -v digest="$2" '$3 == "True" && $4 == digest { print $1 }') || return 1
   nodes=$(in_system get nodes --output 'jsonpath={range .items[*]}{.metadata.name} {.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}') || return 1
-  [ -z "$(sed -n 's/ True$//p' <<<"$nodes" | grep -xFf <(echo "$3") | grep -vxFf <(echo "$finished"))" ]
+  waiting=$(sed -n 's/ True$//p' <<<"$nodes" | grep -xFf <(echo "$3") | grep -vxFf <(echo "$finished"))
+  [ -z "$waiting" ]
 }
 
 has_own_rollout() { [ "$(in_system get daemonset kube-proxy --output 'jsonpath={.spec.updateStrategy.type}')" = OnDelete ]; }

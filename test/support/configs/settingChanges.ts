@@ -155,7 +155,7 @@ function hostChanges(): [string, SettingChange][] {
         ...changes(shared, below("virtualIp", ofAddress)),
         ...changes({}, below("masters[]", ofNode)),
         ...changes({ masters: smallCluster().masters }, { "masters[].lost": true, initMaster: "m2" }),
-        ...changes(withWorker, below("workers[]", { ...ofNode, lost: true })),
+        ...changes(withWorker, below("workers[]", { ...ofNode, lost: true, paused: true })),
         ...changes({ etcd: externalEtcd }, below("etcd.hosts[]", ofMember)),
         ...changes(
             { etcd: externalEtcd, "etcd.hosts": [host("e1", 31), host("e2", 32)] },

@@ -88,7 +88,7 @@ describe("add-ons", () => {
         });
         assert.equal(inputs(earlier).allowNullValues, true);
         // As 0.4.0 has saved it.
-        assert.equal(earlier.state.find(({ type }) => type.endsWith(":Stash")).outputs.input, "98e4ebaacf92");
+        assert.equal(earlier.state.find(({ urn }) => /:Stash::.*remote$/.test(urn)).outputs.input, "98e4ebaacf92");
         assert.deepEqual((await registerAddons([{ ...remote, values }], earlier.state)).state, earlier.state);
 
         const upgrade = [{ ...remote, values, version: "1.2.4" }];

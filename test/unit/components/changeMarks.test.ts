@@ -48,8 +48,8 @@ describe("a change of a setting", () => {
     });
     after(() => rmSync(folder, { recursive: true }));
 
-    // Masters have the schema of workers, but no pool.
-    for (const path of settings.filter((one) => one !== "masters[].pool")) {
+    // Masters have the schema of workers, but no pool, and cannot be paused.
+    for (const path of settings.filter((one) => !["masters[].pool", "masters[].paused"].includes(one))) {
         const mark = changeMarkOf(path);
         it(`${path}: ${mark}`, async () => {
             const change = changes.get(path);

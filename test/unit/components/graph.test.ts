@@ -171,9 +171,9 @@ describe("resource graph", () => {
         const config = smallCluster({ ssh: { user: "ops" }, masters });
         for (const { name, inputs } of commandsOf(await register(["c", { ...config, sudoPassword: "the-password" }]))) {
             const stdin = String(inputs.stdin?.value ?? inputs.stdin);
-            const ofFirstStep = inputs.create?.includes("base64 -d");
+            const ofFirstStep = stdin.includes("read -r s && mkdir");
             const begin = ofFirstStep
-                ? "the-password\nthe-password\n\n"
+                ? "the-password\nthe-password\n\nread -r s"
                 : "the-password\nthe-password\n\n#cluster c-id RESULT\n#";
             assert.ok(stdin.startsWith(begin), `${name}: ${stdin.slice(0, 80)}`);
             assert.equal(stdin.split("the-password").length, 3, name);

@@ -7,9 +7,9 @@ host.write("sys/fs/cgroup/cgroup.controllers", "cpu memory\n");
 /**
  * Result of the check on a node with version `from` if `to` is configured. `begun`: target of an interrupted upgrade.
  */
-function judged(from: string, to: string, begun?: string, on = host): string {
+function judged(from: string, to: string, begun?: string, on = host, role = "master"): string {
     const words = `
-        KUBERNETES_VERSION=${to}
+        KUBERNETES_VERSION=${to} ROLE=${role}
         installed_version() { echo ${from}; }
         is_to_be_upgraded() { [ ${from} != ${to} ]; }
         upgrade_begun() { [ -n "${begun ?? ""}" ]; }
@@ -61,6 +61,11 @@ describe("version check of a node upgrade", () => {
             judged("1.34.1", "1.36.3"),
             "this node runs Kubernetes 1.34.1, and the configuration says 1.36.3: Kubernetes must be upgraded one minor version at a time; set kubernetesVersion to a release of 1.35 first",
         );
+    });
+
+    it("lets a worker catch up from as far behind as Kubernetes supports", () => {
+        assert.equal(judged("1.34.1", "1.37.2", undefined, host, "worker"), "ok");
+        assert.match(judged("1.33.5", "1.37.2", undefined, host, "worker"), /one minor version at a time/);
     });
 
     it("refuses another version until a started upgrade is finished, but not a later patch release", () => {

@@ -284,7 +284,7 @@ describe("status of a cluster", () => {
 
     it("shows many healthy workers in one line", () => {
         const names = Array.from({ length: 100 }, (_, index) => `w${index + 1}`);
-        const listed = names.map((name) => node(name));
+        const listed = names.slice(1).map((name) => node(name));
         const workers = names.map((name, index) => ({ name, host: `192.0.2.${index + 100}` }));
         const calm = answer("fact\tmembership\tjoined", "fact\tstopped\t");
         const all = Object.fromEntries(workers.map(({ name }) => [name, calm]));
