@@ -45,11 +45,11 @@ describe("steps of this project's plugin (package/hostStep.ts)", function () {
         assert.doesNotMatch(join, /PRIVATE KEY/);
     });
 
-    it("need four connections for a new worker, one to ask a master for Ready nodes, and none for a new login key", () => {
+    it("need four connections for a new worker, five to check the result, and none for a new login key", () => {
         const before = cluster.hosts.connections();
         cluster.configure(cluster.config({}, undefined, ["w1", "w2"]));
         cluster.stack.upOrThrow("--target", "**-w2**", "--target-dependents");
-        assert.equal(cluster.hosts.connections() - before, 4 + 1);
+        assert.equal(cluster.hosts.connections() - before, 4 + 5);
         assert.deepEqual(cluster.hosts.stepsOn("127.0.0.22").sort(), ["hold", "hold", "join", "prepare"]);
 
         const earlier = cluster.hosts.stepsOn(address);
@@ -111,7 +111,7 @@ describe("steps of this project's plugin (package/hostStep.ts)", function () {
         cluster.hosts.switchOff();
         const { status, output } = cluster.stack.up();
         assert.notEqual(status, 0);
-        assert.match(output, /error: 127\.0\.0\.23 was not reached in 16 attempts: connect ECONNREFUSED/);
+        assert.match(output, /w3 does not answer: 127\.0\.0\.23 was not reached in 16 attempts: connect ECONNREFUSED/);
     });
 
     it("say how to remove a worker that does not come back", () => {

@@ -1,14 +1,15 @@
 import { strict as assert } from "node:assert";
-import { appendFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { StandInCluster } from "../support/engine/standInCluster";
 import { freePort } from "../support/port";
 
-/** Each step tries twice, and so does the program. */
+/** The program's pauses between two logins take a tenth of a second. */
 const impatient = `
-const { SshAccess } = require("./node_modules/kubeadm-ha/dist/npm/components/ssh/sshAccess");
-const { connection } = SshAccess.prototype;
-SshAccess.prototype.connection = function (name) { return { ...connection.call(this, name), dialErrorLimit: 1 }; };
+const timers = require("node:timers/promises");
+const { setTimeout } = timers;
+timers.setTimeout = (_, ...rest) => setTimeout(100, ...rest);
+module.exports = require("kubeadm-ha/program");
 `;
 
 for (const runner of ["command", "plugin"] as const) {
@@ -34,7 +35,7 @@ for (const runner of ["command", "plugin"] as const) {
 
         before(async () => {
             cluster = await StandInCluster.start("look");
-            appendFileSync(join(cluster.stack.folder, "index.js"), impatient);
+            writeFileSync(join(cluster.stack.folder, "index.js"), impatient);
             closed = await freePort("127.0.0.22");
             configure();
             cluster.stack.upOrThrow();

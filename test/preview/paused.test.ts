@@ -71,7 +71,7 @@ for (const runner of ["command", "plugin"] as const) {
         if (runner === "command") {
             it("leave in the usual order if their entries are removed", () => {
                 cluster.hosts.fail("127.0.0.21", false);
-                configure(later, {});
+                configure({ ...later, allowLossOf: ["w1"] }, {});
                 assert.deepEqual(
                     during("w1", () => assert.match(cluster.stack.upOrThrow().output, /w1 was paused, and leaves/)),
                     ["release", "leave", "release", "reset"],
