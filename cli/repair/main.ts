@@ -36,6 +36,9 @@ export async function run(
     const plan = planRepairs(before, names);
     console.log(planInWords(plan));
     const configured = configuredHosts(stack) ?? last;
+    if (dryRun && plan.repairs.length > 0) {
+        console.log("\nNothing was changed. To repair, run this again without --dry-run.");
+    }
     if (dryRun || plan.repairs.length === 0) {
         return exitStatusOf(problemsOf(await statusWith(stack, configured)));
     }

@@ -72,7 +72,7 @@ export function planInWords({ repairs, left }: RepairPlan): string {
     const findings = findingsInWords(left);
     return [
         ...(lines.length > 0
-            ? ["These hosts are repaired, masters one at a time:", ...lines]
+            ? ["A repair does this:", ...lines]
             : ["There is nothing that this command can repair."]),
         ...(findings.length > 0
             ? [

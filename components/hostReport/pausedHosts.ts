@@ -35,7 +35,7 @@ export function pauseProblems(
     host: { failedAt?: Parameters<typeof failedAtInWords>[0]; hasJoined: boolean },
     now: number,
 ): Finding[] {
-    const resume = `${host.failedAt ? "switch it on, " : ""}remove 'paused', and run 'pulumi up'`;
+    const resume = `${host.failedAt ? "switch it on, " : ""}remove 'paused' from its entry or its pool, and run 'pulumi up'`;
     const state = [host.failedAt && failedAtInWords(host.failedAt), !host.hasJoined && "has not joined"].filter(
         Boolean,
     );

@@ -84,13 +84,13 @@ export const clusterConfig = z.strictObject({
     workers: z
         .array(node)
         .default([])
-        .describe("Worker nodes.")
+        .describe("Worker nodes. An entry has the settings that are listed for `masters`, including `pool` and `paused`.")
         .meta({ examples: [[{ name: "w1", host: "192.0.2.21" }]] }),
     pools: z
         .record(oneWord, pool)
         .optional()
         .describe(
-            "Settings for groups of workers, by name: `labels`, `taints`, `ssh`, `kubeletConfiguration`, `kubeletExtraArgs` and `containerd` (docs/operations/pools.md).",
+            "Settings for groups of workers, by name: `labels`, `taints`, `paused`, `ssh`, `kubeletConfiguration`, `kubeletExtraArgs` and `containerd` (docs/operations/pools.md).",
         )
         .meta({ examples: [{ gpu: { labels: { "example.com/gpu": "a100" } } }] }),
     etcd: etcd.prefault({ topology: "stacked" }).describe("etcd, which stores the state of the cluster."),

@@ -73,9 +73,9 @@ describe("planned changes for removed nodes", function () {
         assertGolden("plans/lost-master-deleted.txt", told(operationsOf(plan)));
         // Input of test/unit/ci/checkPlan.test.ts.
         assertGolden("plans/ci/lost-deleted.json", reducedPlan(plan));
-        const connections = cluster.hosts.connections();
+        const steps = () => [11, 12, 13, 21, 22].flatMap((last) => cluster.hosts.stepsOn(`127.0.0.${last}`));
+        const before = steps();
         cluster.stack.upOrThrow();
-        // The load balancer's host gets a new list of hosts.
-        assert.equal(cluster.hosts.connections(), connections + 1);
+        assert.deepEqual(steps(), before);
     });
 });
