@@ -33,7 +33,8 @@ function withMachine({ machine, image, ...entry }) {
 }
 
 module.exports = async () => {
-    const settings = new pulumi.Config().requireObject("cluster");
+    // Not "cluster", which the commands would read as their own settings.
+    const settings = new pulumi.Config().requireObject("machines");
     const cluster = await KubeadmCluster.create("prod", {
         ...settings,
         loadBalancers: settings.loadBalancers.map(withMachine),

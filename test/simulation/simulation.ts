@@ -173,7 +173,7 @@ export class Simulation {
         const secrets = { secretsprovider: "hashivault://stories", encryptedkey: btoa("any") };
         fs.writeFileSync(
             this.path("Pulumi.stories.yaml"),
-            stringify({ ...secrets, config: { "kubeadm-ha:cluster": cluster } }),
+            stringify({ ...secrets, config: { "kubeadm-ha:machines": cluster } }),
         );
     }
 
