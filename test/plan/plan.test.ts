@@ -73,6 +73,8 @@ describe("planned changes", function () {
                     "update kubeadm-ha:index:HostStep plan-m1-host",
                     "update kubeadm-ha:index:HostStep plan-m2-host",
                     "update kubeadm-ha:index:HostStep plan-m3-host",
+                    "update pulumi:index:Stash plan-changes input",
+                    "update pulumi:index:Stash plan-changes-ended input",
                     "",
                 ].join("\n"),
             );

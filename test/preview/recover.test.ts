@@ -49,10 +49,10 @@ describe("recovery command", function () {
     it("accepts replacement masters, and runs nothing on the old ones", () => {
         cluster.configure(cluster.config({}, ["m1", "m2", "m4"]));
         assertGolden("plans/recovered-by-new-name.txt", told(cluster.stack.plan()));
-        const before = cluster.hosts.connections();
+        const before = cluster.hosts.stepsOn("127.0.0.13");
         cluster.stack.upOrThrow();
-        // prepare, join and two holds of two masters, encryption, departures, back-ends, and the look for Ready nodes
-        assert.equal(cluster.hosts.connections() - before, 12);
+        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.13"), before);
+        assert.ok(cluster.hosts.stepsOn("127.0.0.14").includes("join"));
         assert.deepEqual(cluster.stack.plan(), []);
     });
 

@@ -6,7 +6,7 @@ import { generate, knownAs, newFaults, playAndShrink, report } from "./search";
 import { inWords } from "./stories";
 
 const seed = 1;
-/** With this step, the stories have different edits and all kinds of trouble. */
+/** With this step, the stories have different edits. */
 const sample = Array.from({ length: 14 }, (_, index) => 13 * index + 3);
 
 /** A second edit or a flag may keep a run from its moment. */

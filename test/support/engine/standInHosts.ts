@@ -87,13 +87,13 @@ export class StandInHosts {
         );
     }
 
-    /** Accepts connections but does not answer until `thaw`. */
+    /** Accepts the logins with which a run begins, but ends no step until `thaw`. */
     freeze(): void {
-        this.sshd.kill("SIGSTOP");
+        this.runWith('[ "$SSH_ORIGINAL_COMMAND" = true ] || while [ -e "$0" ]; do sleep 0.2; done');
     }
 
     thaw(): void {
-        this.sshd.kill("SIGCONT");
+        rmSync(join(this.folder, "instead"), { force: true });
     }
 
     /** Stops sshd, but keeps the keys. */
