@@ -71,9 +71,7 @@ export function planInWords({ repairs, left }: RepairPlan): string {
     ]);
     const findings = findingsInWords(left);
     return [
-        ...(lines.length > 0
-            ? ["A repair does this:", ...lines]
-            : ["There is nothing that this command can repair."]),
+        ...(lines.length > 0 ? ["A repair does this:", ...lines] : ["There is nothing that this command can repair."]),
         ...(findings.length > 0
             ? [
                   "",

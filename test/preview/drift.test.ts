@@ -40,7 +40,9 @@ describe("changes by hand in the preview (drift: true)", function () {
             new RegExp(`drift-m2-state\\]\\s+--outputs:--\\s+~ differences: \\[\\s+\\+ .*"${manifest} was changed`),
         );
         const plan = cluster.stack.planFile("--refresh");
-        const repair = ["changes", "changes-ended", "m2-host", "m2-node", "m2-state"].map((step) => `update drift-${step}`);
+        const repair = ["changes", "changes-ended", "m2-host", "m2-node", "m2-state"].map(
+            (step) => `update drift-${step}`,
+        );
         assert.deepEqual(changesIn(plan), repair);
         const read = readPlan(plan);
         assert.match(planInWords(read, partsOf(read.resources)), /m2/);
