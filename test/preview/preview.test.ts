@@ -118,10 +118,11 @@ describe("previews while ten hosts and the API server are down", function () {
     });
 });
 
-/** Removes IDs and digests, which differ in every state, and messages that appear only in slow runs. */
+/** Removes IDs, digests and records of runs, which differ in every state, and messages that appear only in slow runs. */
 function lasting(text: string): string {
     return text
         .replace(/^@ previewing update\.+\n/gm, "")
+        .replace(/^ {4}~ pulumi:index:Stash: .*\n( {6}.*\n)+/gm, "")
         .replace(/\[id=\S+\]/g, "[id=…]")
         .replace(/(digest *|hostKey): .*/g, "$1: …")
         .replace(/::[0-9a-f-]{36}\]/g, "::…]");
