@@ -8,6 +8,8 @@ run_container() {
       become_only_member
       : >"$cluster/containers/$HOST.$2"
       ;;
+    # An added member gets its data from the others, and stays a learner until it is promoted.
+    # Source: https://etcd.io/docs/latest/op-guide/runtime-configuration/ (add a new member as learner)
     'etcd '*/.rebuilt\ --initial-cluster-state=existing*)
       read -r standing token <"$cluster/members/$HOST"
       [ "$standing" = unstarted ] || fail_test "starts a new member that etcd does not expect"

@@ -77,6 +77,7 @@ become_only_member() {
 }
 
 # write_member STANDING TOKEN
+# Source of the folders: https://etcd.io/docs/latest/learning/persistent-storage-files/
 write_member() {
   mkdir -p "$data"/member/{snap,wal}
   : >>"$data/member/snap/db"
