@@ -69,7 +69,7 @@ describe("static pods, read with the real kubectl", () => {
                 .stdout.split("\n")
                 .filter((line) => line.includes("/manifests/"));
         const [difference, trouble, ...more] = status();
-        assert.deepEqual([difference, more], [`new\t${host.path}/${manifests}/kube-vip.yaml`, []]);
+        assert.deepEqual([difference, more], [`new\t${host.path}/${manifests}/kube-vip.yaml\t`, []]);
         assert.match(trouble, /^trouble\tred\t.*\/etcd \(old\)\.yaml defines a static pod a second time/);
         run("core/say", `${/'(mv [^']+)'/.exec(trouble)?.[1]}`);
         assert.deepEqual(status(), [difference]);
