@@ -22,7 +22,7 @@ if [ "$ROLE" != worker ]; then
   . "$STEP_LIB/etcd/etcd.sh"
 fi
 
-readonly discovery=/run/kubeadm-ha/discovery.conf identity=/run/kubeadm-ha/identity
+readonly discovery=/run/kubeadm-ha/discovery.conf identity=/run/kubeadm-ha/identity join_settings=/etc/kubeadm-ha/join.yaml
 
 verify() {
   wait_until 120 "kubelet is healthy" kubelet_healthy
@@ -40,7 +40,7 @@ find_namesake() {
 # Two hosts with one name would both write to the same Node. Its machine-id shows which host it belongs to, but cloned
 # machines have the same machine-id.
 refuse_taken_name() {
-  local namesake taken
+  local taken
   within 20 find_namesake || die "cannot find out from the API server at $ENDPOINT whether a node $NODE_NAME exists"
   taken=${namesake%% *}
   [ "$taken" != "$(cat /etc/machine-id)" ] || ! kubelet_runs_elsewhere "${namesake#* }" \
@@ -70,7 +70,7 @@ kubelet_runs_elsewhere() {
 # Source: kubelet's getDNSConfig (pkg/kubelet/network/dns/dns.go)
 refuse_missing_resolv_conf() {
   local file advice="create the file, or correct kubeadm.kubeletConfiguration.resolvConf"
-  ! grep -rqsE 'resolvConf|resolv-conf' "$patches" /etc/kubeadm-ha/join.yaml /etc/default/kubelet /etc/sysconfig/kubelet || return 0
+  ! grep -rqsE 'resolvConf|resolv-conf' "$patches" "$join_settings" /etc/default/kubelet /etc/sysconfig/kubelet || return 0
   file=$(kubectl --kubeconfig "$discovery" --request-timeout=10s --namespace kube-system get configmap kubelet-config \
     --output 'jsonpath={.data.kubelet}' 2>>"$STEP_LOG" | sed -n 's|^resolvConf: /|/|p') || return 0 # kubeadm reports that
   if [ "$file" != "${RESOLV_CONF:-}" ]; then
@@ -100,15 +100,30 @@ tell_not_ready() {
 # some time. If etcd 3.7 restarts meanwhile, it contacts them again and again, and uses up to a core for that. So masters
 # that join at the same time wait for one another, but not for one that does not join.
 wait_for_earlier_masters() {
-  local name voting
+  local name earlier voting end
   voting=$(voters . | cut -d' ' -f2) # as refuse_dead_member has found them
-  for name in $(</run/kubeadm-ha/earlier-masters); do within 60 votes "$name" || true; done
+  earlier=$(grep -vxF "$voting" /run/kubeadm-ha/earlier-masters) && [ -n "$earlier" ] || return 0
+  prepare_control_plane
+  for name in $earlier; do
+    end=$((SECONDS + 60))
+    # Each question starts a process in a pod, on the cores that the other master may need.
+    until votes "$name" || [ "$SECONDS" -ge "$end" ]; do sleep 1; done
+  done
 }
 
-# votes NAME: asks etcd only if its last answer, in `voting`, lacks that member. Each question starts a process in a pod.
+# votes NAME: asks etcd only if its last answer, in `voting`, lacks that member.
 votes() {
   grep -qxF "$1" <<<"$voting" && return
   voting=$(list_members | awk '$3 == "voter" { print $2 }') && grep -qxF "$1" <<<"$voting"
+}
+
+# Runs the phases of `join` that only check, pull images and write files.
+prepare_control_plane() {
+  ! grep -q '^skipPhases:' "$join_settings" || return 0 # --skip-phases would replace the user's
+  run kubeadm join phase preflight --config "$join_settings" --ignore-preflight-errors "$etcd_folder_check" \
+    || die "kubeadm join ended with status $?"
+  run kubeadm join phase control-plane-prepare all --config "$join_settings" || die "kubeadm join ended with status $?"
+  join+=("--skip-phases=preflight,control-plane-prepare")
 }
 
 # A `leave` that was killed could not uncordon the node, and the user has put the host back into the configuration.
@@ -153,26 +168,28 @@ if ! attempt_finished; then
   fi
   if is_stacked_master; then
     find_etcd_elsewhere
-    remove_own_member
+    remove_own_member "$found_members"
   fi
   if attempt_cut_off; then
     say "cleans up after an interrupted join"
     clear_node
+    tell_not_ready
+    found_members='' # that has taken a while
   else
     note_foreign_files
+    if [ -n "$namesake" ]; then tell_not_ready; fi
   fi
-  tell_not_ready
   if is_stacked_master; then
     claim_etcd_data
-    refuse_dead_member
+    refuse_dead_member "$found_members"
   fi
   mark_attempt begun
   receive_files # the PKI; a host that was refused never gets it
   place_serving_certificate
   if [ "$ROLE" = master ]; then place_control_plane_files "$wanted_control_plane_files"; fi
-  if is_stacked_master; then wait_for_earlier_masters; fi
   say "joins as $ROLE (kubeadm join)"
-  join=(run kubeadm join --config /etc/kubeadm-ha/join.yaml --ignore-preflight-errors "$etcd_folder_check")
+  join=(run kubeadm join --config "$join_settings" --ignore-preflight-errors "$etcd_folder_check")
+  if is_stacked_master; then wait_for_earlier_masters; fi
   if [ "$ROLE" = master ]; then join=(register_promptly "${join[@]}"); fi
   "${join[@]}" || die "kubeadm join ended with status $?"
   if [ "$ROLE" = master ]; then embed_trusted_cas; fi

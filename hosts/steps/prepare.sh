@@ -56,8 +56,12 @@ set_up_services() {
   else
     end_together_again # a wiped host may have been a master
   fi
-  run systemctl enable "${services[@]}"
-  if [ "${SNAPSHOTS_KEPT:-0}" = 0 ]; then unschedule_snapshots; else schedule_snapshots; fi
+  if [ "${SNAPSHOTS_KEPT:-0}" = 0 ]; then
+    run systemctl enable "${services[@]}"
+    unschedule_snapshots
+  else
+    schedule_snapshots "${services[@]}"
+  fi
 }
 
 keeps_old_containerd() { { has_joined || is_member_by_hand; } && containerd_is_old; }

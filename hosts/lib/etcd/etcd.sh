@@ -21,12 +21,15 @@ find_etcd_elsewhere() {
     "if etcd has lost its quorum, start the masters that are down; else follow the advice of 'npx kubeadm-ha status'; then run 'pulumi up' again"
 }
 
+# What the member has answered that find_etcd_elsewhere has found. Each question starts a process in a pod.
+found_members=''
+
 choose_member() {
   local pod
   for pod in $(etcd_pods); do
     [ "$pod" != "etcd-$NODE_NAME" ] || continue
     etcd_pod=$pod
-    ! list_members || return 0
+    ! found_members=$(list_members) || return 0
   done
   return 1
 }

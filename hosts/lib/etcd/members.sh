@@ -34,11 +34,12 @@ etcd_restarted() { etcd_runs && [ "$(etcd_container)" != "$1" ] && own_member_se
 # The result of probe_members: the lines of list_members, sorted by name, each with the member's condition at its end.
 probed_members=''
 
-# Fails if etcd reports nothing. Tries the peer port of an unhealthy member, because that is open even without a quorum.
+# probe_members [LISTED]: fails if etcd reports nothing. Tries the peer port of an unhealthy member, because that is open even
+# without a quorum. LISTED is a recent result of list_members, here and below.
 probe_members() {
-  local listed health id name standing peer clients
+  local listed=${1:-} health id name standing peer clients
   probed_members=''
-  listed=$(list_members) || return 1
+  [ -n "$listed" ] || listed=$(list_members) || return 1
   health=$(etcdctl endpoint health --cluster 2>&1 | grep -E '://[^ ]+ is (un)?healthy') || true
   [ -n "$health" ] || return 1
   probed_members=$(sort --key=2,2 <<<"$listed" | while read -r id name standing peer clients; do
@@ -69,9 +70,10 @@ await_healthy_members() {
 # For a step that is about to fail: an alarm is the better explanation.
 refuse_present_alarm() { ! probe_members || refuse_alarm "$probed_members"; }
 
-# etcd accepts no new member while one of its members is down. kubeadm would retry for minutes and not name that member.
+# refuse_dead_member [LISTED]: etcd accepts no new member while one is down. kubeadm would retry for minutes and not name it.
 refuse_dead_member() {
   local dead
+  if [ -n "${1:-}" ] && probe_members "$1" && [ "$(voters healthy)" = "$(voters .)" ]; then return 0; fi
   ! await_healthy_members 20 || return 0
   dead=$(voter_names dead)
   die "etcd accepts no new member while one is down, and the member of $dead does not answer" \
@@ -84,11 +86,11 @@ refuse_unsafe_restart() {
     "$(bring_back "$(voter_names dead "$@")"); $then_repeat"
 }
 
-# Prints the ID of this host's member, or nothing if there is none. A host of external etcd knows the member's address.
-# On a master, the static pod identifies the member even if no interface has its address.
+# own_member_id [LISTED]: prints the ID of this host's member, or nothing if there is none. A host of external etcd knows the
+# member's address. On a master, the static pod identifies the member even if no interface has its address.
 own_member_id() {
-  local listed own_addresses=${ETCD_ADDRESS:-} advertised='' id name peer own=()
-  listed=$(list_members) || refuse_silent_etcd
+  local listed=${1:-} own_addresses=${ETCD_ADDRESS:-} advertised='' id name peer own=()
+  [ -n "$listed" ] || listed=$(list_members) || refuse_silent_etcd
   if [ -z "$own_addresses" ]; then
     own_addresses=$(hostname -I)
     advertised=$(sed -n 's/^ *- --initial-advertise-peer-urls=//p' /etc/kubernetes/manifests/etcd.yaml 2>/dev/null || true)
@@ -157,11 +159,12 @@ try_to_remove_member() {
   listed=$(list_members) && ! grep -q "^$1 " <<<"$listed"
 }
 
-# Removes this host's member, or the one that its interrupted join has left. etcdctl must ask other members. The data may
-# only be deleted afterwards: until then the others count this member, and if one of two loses its data, the cluster is lost.
+# remove_own_member [LISTED]: removes this host's member, or the one that its interrupted join has left. etcdctl must ask other
+# members. The data may only be deleted afterwards: until then the others count this member, and if one of two loses its data, the
+# cluster is lost.
 remove_own_member() {
   local id
-  id=$(own_member_id) || exit 1
+  id=$(own_member_id "${1:-}") || exit 1
   if [ -n "$id" ]; then remove_member "$id"; fi
 }
 

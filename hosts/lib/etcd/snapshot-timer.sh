@@ -8,7 +8,8 @@ readonly lib_snapshot_timer=1
 
 readonly snapshot_unit=/etc/systemd/system/kubeadm-ha-snapshot
 
-# Writes the timer for regular snapshots. It does nothing until this host has an etcd member (step snapshot).
+# schedule_snapshots [UNIT…]: writes the timer for regular snapshots. It does nothing until this host has an etcd member (step
+# snapshot). Enables these units with it, because systemd reads all its files again for each such command.
 schedule_snapshots() {
   fit_unit_to_selinux >"$snapshot_unit.service.new" <<'UNIT'
 [Unit]
@@ -36,11 +37,12 @@ UNIT
   if cmp -s "$snapshot_unit.timer.new" "$snapshot_unit.timer" && cmp -s "$snapshot_unit.service.new" "$snapshot_unit.service" \
     && systemctl --quiet is-active kubeadm-ha-snapshot.timer; then
     rm -f "$snapshot_unit".*.new
+    [ $# = 0 ] || run systemctl enable "$@"
     return
   fi
   mv -f "$snapshot_unit.service.new" "$snapshot_unit.service"
   mv -f "$snapshot_unit.timer.new" "$snapshot_unit.timer"
-  run systemctl enable kubeadm-ha-snapshot.timer # also reloads the units
+  run systemctl enable "$@" kubeadm-ha-snapshot.timer
   run systemctl restart kubeadm-ha-snapshot.timer
 }
 

@@ -168,6 +168,9 @@ install_tools() {
     "install them ('$package_tool install $missing'), then run 'pulumi up' again"
 }
 
+# Process that writes the installed programs to the disk, and then their stamp, while containerd starts and imports the images.
+programs_process=''
+
 install_packages() {
   fetch_sums
   begin_with_images
@@ -178,8 +181,8 @@ install_packages() {
   restore_labels /usr/local/bin /opt/cni/bin
   write_units
   mkdir -p "$(dirname "$installed_stamp")"
-  write_out_files /usr/local/bin /opt/cni/bin
-  bundle_digest >"$installed_stamp"
+  { write_out_files /usr/local/bin /opt/cni/bin && bundle_digest >"$installed_stamp"; } &
+  programs_process=$!
 }
 
 # Refuses nothing, because the bundle's containerd is found first.
@@ -268,6 +271,7 @@ import_images() {
 # Unpins the images of previous bundles: kubelet may remove them when it needs disk space.
 unpin_former_images() {
   local of_former image images
+  [ -z "$programs_process" ] || wait "$programs_process" || die "the installed programs could not be written to the disk"
   of_former="labels.\"$bundle_label\",labels.\"$bundle_label\"!=$(cat "$installed_stamp"),labels.\"${pin%=*}\"==${pin#*=}"
   images=$(ctr --namespace k8s.io images ls --quiet "$of_former" 2>>"$STEP_LOG") || die "containerd cannot list its images"
   for image in $images; do

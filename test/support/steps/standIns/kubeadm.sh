@@ -122,7 +122,7 @@ run_phases() {
   local phase
   take_turn
   for phase in $(answer "phases-of-$1"); do
-    [[ $call != *"--skip-phases=$phase"* ]] || continue
+    [[ ! $call =~ --skip-phases=([a-z-]+,)*$phase ]] || continue
     point "$1: $phase"
     run_phase "$1" "$phase" || exit
     settle
@@ -131,6 +131,7 @@ run_phases() {
 
 case $* in
   'init --config '* | 'join --config '* | 'reset --force'*) run_phases "$1" ;;
+  'join phase preflight '* | 'join phase control-plane-prepare all '*) take_turn && run_phase join "$3" ;;
   'config validate '*) ;;
   'config images list '*) reply images ;;
   'init phase etcd local '*) write_etcd ;;
