@@ -10,6 +10,17 @@ import { withCluster } from "./stackFile";
 
 export const projectName = "kubeadm-ha";
 
+/** Pulumi.yaml of a new project. */
+export const newDescription: string = `# Keep the name: it is the prefix of the settings.
+name: ${projectName}
+runtime:
+  name: nodejs
+  options: # for a faster start
+    typescript: false
+    nodeargs: --require kubeadm-ha/compileCache
+main: index.js
+`;
+
 /** Texts by their paths. */
 export type Files = Map<string, string>;
 
@@ -72,8 +83,7 @@ export class Project {
         const plugin = `plugins:\n  providers:\n    - name: kubeadm-ha\n      path: ${this.installed}/package\n`;
         const needsPlugin = config.runner === "plugin";
         if (!this.description) {
-            const text = `# Keep the name: it is the prefix of the settings.\nname: ${projectName}\nruntime: nodejs\nmain: index.js\n`;
-            files.set("Pulumi.yaml", text + (needsPlugin ? plugin : ""));
+            files.set("Pulumi.yaml", newDescription + (needsPlugin ? plugin : ""));
         } else if (
             needsPlugin &&
             !JSON.stringify([this.description.plugins, this.description.packages]).includes('"kubeadm-ha"')

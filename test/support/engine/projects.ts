@@ -1,5 +1,6 @@
 import * as fs from "node:fs";
 import { join } from "node:path";
+import { newDescription } from "../../../cli/init/project";
 import { cacheRoot } from "../../../toolchain/cache";
 import { projectFolder } from "../../../toolchain/projectState";
 import { productCode } from "../../productCode";
@@ -15,7 +16,7 @@ export function makeProject(folder: string, program: string): string {
         usePackage(folder);
         fs.writeFileSync(join(folder, "package.json"), '{ "private": true }\n');
         fs.writeFileSync(join(folder, "index.js"), 'module.exports = require("kubeadm-ha/program");\n');
-        fs.writeFileSync(join(folder, "Pulumi.yaml"), "name: kubeadm-ha\nruntime: nodejs\nmain: index.js\n");
+        fs.writeFileSync(join(folder, "Pulumi.yaml"), newDescription);
         return folder;
     }
     const parts = "components config examples hosts index.ts package package.json tsconfig.json Pulumi.yaml".split(" ");
@@ -48,6 +49,14 @@ export function usePackage(folder: string, commit?: string): void {
     fs.utimesSync(installation, new Date(), new Date());
     fs.rmSync(join(folder, "node_modules"), { force: true });
     fs.symlinkSync(join(installation, "node_modules"), join(folder, "node_modules"));
+    const description = join(folder, "Pulumi.yaml");
+    if (fs.existsSync(description) && !fs.existsSync(join(folder, "node_modules/kubeadm-ha/package/compileCache.js"))) {
+        // As `init` of that commit has written it.
+        fs.writeFileSync(
+            description,
+            fs.readFileSync(description, "utf8").replace(/^runtime:\n( .*\n)+/m, "runtime: nodejs\n"),
+        );
+    }
 }
 
 function install(installation: string, commit?: string): void {
