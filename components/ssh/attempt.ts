@@ -8,7 +8,7 @@ import { attemptSuffix } from "../pulumi/resourceNames";
 import type { StepArgs } from "./stepRunner";
 
 export interface Attempt {
-    record: pulumi.Resource;
+    record: pulumi.Stash;
     /** Increases with each change of the step, also with one that takes a failed change back. */
     number: pulumi.Output<number>;
 }

@@ -1,8 +1,10 @@
 import { remote } from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import type { ResourceOutputs } from "../pulumi/lastOutputs";
+import { ProgramWork } from "../pulumi/programWork";
 import { undoSuffix } from "../pulumi/resourceNames";
 import { attemptLine, recordAttempt } from "./attempt";
+import { ScriptDelivery } from "./scriptDelivery";
 import type { StepArgs, StepRunner } from "./stepRunner";
 
 /** A Command can fail with "EOF" if it ends before it has read its stdin. */
@@ -13,8 +15,9 @@ const discardStdin = "cat >/dev/null";
  * @param state of the stack before this run; no step is registered if it rejects
  */
 export function commandRunner(state: Promise<ResourceOutputs>): StepRunner {
+    const delivery = new ScriptDelivery(state, new ProgramWork());
     const runner: StepRunner = (name, step, opts) => {
-        const { connection, delete: last, lastStdin, atomic } = step;
+        const { connection, delete: last, lastStdin, atomic, first } = step;
         if (step.deletesFailed && !atomic) {
             const undo = runner(name + undoSuffix, { connection, delete: last, lastStdin }, { ...opts, aliases: [] });
             const rest = { ...step, delete: undefined, deletesFailed: false };
@@ -22,11 +25,13 @@ export function commandRunner(state: Promise<ResourceOutputs>): StepRunner {
         }
         const attempt = step.update && !step.once && !atomic ? recordAttempt(name, step, state, opts) : undefined;
         const { stdin, ignoreChanges, ...commands } = commandsOf(step, attempt?.number);
+        const deliver = (text: string): pulumi.Input<string> =>
+            first ? pulumi.output(delivery.stdinOf({ ...first, name, connection, opts, attempt }, text)) : text;
         const args: remote.CommandArgs = {
             ...commands,
             connection,
             // Files can have passwords that the configuration does not mark as secrets.
-            stdin: pulumi.secret(pulumi.all([stdin, state.then(() => true)]).apply(([text]) => text ?? "")),
+            stdin: pulumi.secret(pulumi.all([stdin, state.then(() => true)]).apply(([text]) => deliver(text ?? ""))),
             logging: "stderr",
             addPreviousOutputInEnv: false,
         };

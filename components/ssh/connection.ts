@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import type { types } from "@pulumi/command";
 import type { Unwrap } from "@pulumi/pulumi";
 
@@ -30,4 +31,9 @@ export function agentOf({ agentSocketPath }: Pick<Connection, "agentSocketPath">
 export function loginsOf(connection: Connection): unknown[] {
     const fields = ["host", "port", "user", "privateKey", "privateKeyPassword", "agentSocketPath", "openSsh"] as const;
     return hopsOf(connection).map((hop) => fields.map((field) => hop[field]));
+}
+
+/** Whether both reach the same host, as the same user. */
+export function isSameLogin(one: Connection, other: Connection): boolean {
+    return one.hostKey === other.hostKey && isDeepStrictEqual(loginsOf(one), loginsOf(other));
 }

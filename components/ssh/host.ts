@@ -222,6 +222,7 @@ export class Host extends ReleasedHostMethods {
             delete: command(last, runStep),
             deletesFailed,
             stdin: scripts ? withScripts(scripts, stdin) : stdin,
+            ...(scripts && create && { first: { script: create.split(" ")[0], elevation: this.elevation } }),
             ...((last || isRepeatable) && { lastStdin: deleteFiles ? this.stdinOf(deleteFiles) : this.noFiles }),
         });
     }

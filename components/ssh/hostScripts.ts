@@ -8,7 +8,7 @@ import { scriptsOn } from "../pulumi/steps";
 const folder = join(__dirname, "..", "..", "hosts");
 
 /** Folder of the scripts on a host. */
-const installed = "/usr/local/lib/kubeadm-ha";
+export const scriptsFolder = "/usr/local/lib/kubeadm-ha";
 
 /** Scripts that have no row in the table of steps: those of holds, and those that people run on a host. */
 const onAnyHost = ["hold", "release", "accept-changes"];
@@ -48,17 +48,21 @@ export function unpackInto(folder: string, around = (unpack: string): string => 
 
 /** Shell command that runs a step with the scripts that the host has. */
 export function runStep(step: string): string {
-    return `${installed}/step ${step}`;
+    return `${scriptsFolder}/step ${step}`;
 }
 
 /**
  * Shell commands that install the scripts, stdin's next line. They may be immutable (hosts/lib/core/immutable-scripts.sh). keepalived
  * runs one of them as the user nobody.
  */
-export const installScripts: string = unpackInto(
-    installed,
-    (unpack) => `{ chattr -R -i . 2>/dev/null; ${unpack}; } && chmod -R a+rX .`,
-);
+export const installScripts: string = installScriptsAnd();
+
+/** @param more commands that run in the folder afterwards, under its lock */
+export function installScriptsAnd(...more: string[]): string {
+    return unpackInto(scriptsFolder, (unpack) =>
+        [`{ chattr -R -i . 2>/dev/null; ${unpack}; }`, "chmod -R a+rX .", ...more].join(" && "),
+    );
+}
 
 /** Shell command that unpacks the scripts, stdin's first line, and runs a step with them. */
 export function unpackAndRun(step: string): string {

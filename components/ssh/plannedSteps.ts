@@ -1,13 +1,13 @@
-import { isDeepStrictEqual } from "node:util";
 import type * as pulumi from "@pulumi/pulumi";
 import { revealed } from "../pulumi/markedSecrets";
 import { resolved } from "../pulumi/resolved";
 import type { StepName } from "../pulumi/steps";
 import { attemptLine } from "./attempt";
-import { type Connection, loginsOf } from "./connection";
+import { type Connection, isSameLogin } from "./connection";
 import { HostStep } from "./hostStep";
 import { stepDigest } from "./stepDigest";
 import type { StepArgs } from "./stepRunner";
+import { withStoredScripts } from "./storedScripts";
 
 /** A step as the program has registered it. */
 export interface PlannedStep {
@@ -89,11 +89,11 @@ async function runsAgain(resource: HostStep, args: StepArgs, { outputs, attempt 
     }
     const to = (await resolved(args.connection)) as Connection | undefined;
     const former = revealed(outputs) as { update?: string; stdin?: string; connection: Connection };
+    const forms = [stdin, ...(args.first && stdin ? [withStoredScripts(stdin, args.first.script).stdin] : [])];
     return !(
         former.update === update &&
-        former.stdin?.startsWith(`${stdin}${attemptLine(attempt)}`) &&
+        forms.some((form) => former.stdin?.startsWith(`${form}${attemptLine(attempt)}`)) &&
         to !== undefined &&
-        to.hostKey === former.connection.hostKey &&
-        isDeepStrictEqual(loginsOf(to), loginsOf(former.connection))
+        isSameLogin(to, former.connection)
     );
 }

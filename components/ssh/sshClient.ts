@@ -86,7 +86,9 @@ export class SshClient {
 
     /** Ends the connections to bastions. */
     async close(): Promise<void> {
-        for (const bastion of await Promise.allSettled(this.bastions.values())) {
+        const open = [...this.bastions.values()];
+        this.bastions.clear(); // a later command connects again
+        for (const bastion of await Promise.allSettled(open)) {
             if (bastion.status === "fulfilled") {
                 bastion.value.end();
             }
@@ -130,7 +132,7 @@ export class SshClient {
             throw new Kind(`the bastion ${connection.host}: ${error.message || error.code}`);
         });
         this.bastions.set(key, connected);
-        const forget = () => this.bastions.delete(key);
+        const forget = (): boolean => this.bastions.get(key) === connected && this.bastions.delete(key);
         connected.then((client) => client.on("close", forget), forget);
         return connected;
     }

@@ -1,12 +1,22 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { HostStep, type HostStepArgs } from "./hostStep";
+import type { Elevation } from "./sudo";
+
+/** A step whose stdin begins with the scripts. */
+export interface FirstStep {
+    /** The name of the one that it runs. */
+    script: string;
+    elevation: Elevation;
+}
 
 export interface StepArgs extends HostStepArgs {
     /** Whether a failure leaves nothing half done. Then a runner need not remember it. Default: no. */
     atomic?: boolean;
+    /** A runner may send the scripts in another way. Default: the step brings none. */
+    first?: FirstStep;
 }
 
 /** Registers the resource of a step (docs/runners.md). */
 export type StepRunner = (name: string, args: StepArgs, opts: pulumi.CustomResourceOptions) => HostStep;
 
-export const pluginRunner: StepRunner = (name, { atomic, ...args }, opts) => new HostStep(name, args, opts);
+export const pluginRunner: StepRunner = (name, { atomic, first, ...args }, opts) => new HostStep(name, args, opts);

@@ -89,6 +89,14 @@ export class Machine {
         return content === undefined ? fs.rmSync(file, { force: true }) : fs.writeFileSync(file, content);
     }
 
+    /** Empties /var/cache. While it is a file, nothing can be stored there. */
+    clearCache({ isUsable }: { isUsable: boolean }) {
+        fs.rmSync(join(this.root, "var/cache"), { recursive: true, force: true });
+        if (!isUsable) {
+            this.write("var/cache", "");
+        }
+    }
+
     read(path: string) {
         return fs.existsSync(join(this.root, path)) ? fs.readFileSync(join(this.root, path), "utf8") : "";
     }

@@ -6,7 +6,7 @@ import { text } from "node:stream/consumers";
 import { apiServerPort, virtualIp } from "./controlPlane";
 import { reportOf } from "./hostReports";
 import { loadBalancerSteps } from "./loadBalancerSteps";
-import { simulationUrl } from "./machine";
+import { type Machine, simulationUrl } from "./machine";
 import { nodeSteps } from "./nodeSteps";
 import { Step, StepFailure, type World } from "./step";
 
@@ -19,7 +19,7 @@ export class Servers {
     /** The answers that are not complete. */
     readonly open = new Set<Promise<unknown>>();
 
-    constructor(private readonly world: World & { wait(): Promise<void> }) {}
+    constructor(private readonly world: World & { wait(): Promise<void>; afterBoot(machine: Machine): void }) {}
 
     async listen() {
         const { port, hostname } = new URL(simulationUrl);
@@ -100,7 +100,9 @@ export class Servers {
             await world.cluster.removeMachine(present);
         }
         if (verb !== "delete") {
-            await world.cluster.addMachine(name, address, { image, files: {} }).switchOn();
+            const machine = world.cluster.addMachine(name, address, { image, files: {} });
+            await machine.switchOn();
+            world.afterBoot(machine);
         }
     }
 }

@@ -28,6 +28,7 @@ export class Simulation {
         kubelets: this.kubelets,
         moment: (name) => this.current.moment(name),
         wait: () => this.current.wait(),
+        afterBoot: (machine) => this.current.afterBoot(machine),
         beforeLoss: (machine, what) => this.current.beforeLoss(machine, what),
     });
     private saved;
@@ -99,6 +100,9 @@ export class Simulation {
         await this.switchMachines(file);
         const moments = [...current.moments].sort();
         current.isOver = true;
+        for (const machine of cluster.machines) {
+            current.afterBoot(machine);
+        }
         this.isDamaged ||= current.hasTroubleBegun && run.trouble in damage;
         await kubelets.settle();
         const isAdvised = !hasSucceeded && output.includes("kubeadm-ha repair");

@@ -3,11 +3,16 @@ import { mendedFaults, openFaults } from "./knownFaults";
 import type { Outcome } from "./player";
 import { Players } from "./players";
 import { generate, knownAs, newFaults, playAndShrink, report } from "./search";
-import { inWords } from "./stories";
+import { inWords, noCache } from "./stories";
 
 const seed = 1;
 /** With this step, the stories have different edits. */
 const sample = Array.from({ length: 14 }, (_, index) => 13 * index + 3);
+/** What the sample lacks. */
+const chosen = [
+    [{ edits: ["replaces m1 with m5"], trouble: noCache, at: "w1: before the run" }, { edits: ["sets maxPods"] }],
+    [{ edits: ["removes m3", "removes w2"] }],
+];
 
 /** A second edit or a flag may keep a run from its moment. */
 const hasItsTrouble = ({ story: [first], runs }: Outcome) =>
@@ -23,7 +28,7 @@ describe("stories on a simulated cluster", function () {
         // All begin now, so that each core has one.
         playing = new Map([
             ...openFaults.map((known) => [known, playUntilShown(known)]),
-            ...Object.values(mendedFaults).map((story) => [story, players.play(story)]),
+            ...[...Object.values(mendedFaults), ...chosen].map((story) => [story, players.play(story)]),
             ...sample.map((number) => [number, playAndShrink(players, seed, number)]),
         ]);
     });
@@ -51,6 +56,11 @@ describe("stories on a simulated cluster", function () {
     for (const [title, story] of Object.entries(mendedFaults)) {
         it(`no longer show: ${title}`, () =>
             check(story, ({ faults, runs }) => faults.length === 0 && !runs.some((run) => run.hasTroubleMissed)));
+    }
+
+    for (const story of chosen) {
+        it(`succeed: ${story.map(inWords).join(" ")}`, () =>
+            check(story, ({ runs }) => runs.every((run) => run.hasSucceeded && !run.hasTroubleMissed)));
     }
 
     for (const number of sample) {

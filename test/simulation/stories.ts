@@ -18,6 +18,7 @@ export interface Run {
 export type Story = Run[];
 
 export const beforeTheRun = "before the run";
+export const noCache = "no host can store the scripts";
 
 const ofHost = /^\w+: (?!machine)/;
 const ofNode = /^[mw]\d: (?!machine)/;
@@ -33,6 +34,7 @@ export const troubles = {
     "the Node stays NotReady": ofNode,
     "the Node vanishes": ofNode,
     "no further pod fits": /^w1: before/,
+    [noCache]: /^w1: before/,
     // The ones of damage.ts.
     "somebody deletes the Node": ofSavedNode,
     "somebody stops kubelet, and strips the Node": ofSavedNode,

@@ -11,7 +11,7 @@ import type { RunCheck } from "./invariants";
 import type { Kubelets } from "./kubelets";
 import type { Machine } from "./machine";
 import { StepFailure } from "./step";
-import type { Run } from "./stories";
+import { noCache, type Run } from "./stories";
 
 /** Far more than any run takes. */
 const limit = 400_000;
@@ -103,6 +103,12 @@ export class TroubledRun {
         }
     }
 
+    afterBoot(machine: Machine) {
+        if (this.run.trouble === noCache) {
+            machine.clearCache({ isUsable: this.isOver });
+        }
+    }
+
     look(options = {}) {
         return this.inTurn(() => this.observe(options));
     }
@@ -144,6 +150,7 @@ export class TroubledRun {
             "the Node stays NotReady": () => Object.assign(kubelets.trouble, { notReady: host }),
             "the Node vanishes": () => Object.assign(kubelets.trouble, { vanishing: host }),
             "no further pod fits": () => Object.assign(kubelets.trouble, { isFull: true }),
+            [noCache]: () => this.cluster.machines.map((machine) => this.afterBoot(machine)),
         };
         await this.inTurn(async () => {
             await (effects[run.trouble]?.() ?? (node?.disk.node && damage[run.trouble]?.(node, this.cluster)));

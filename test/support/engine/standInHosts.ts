@@ -79,6 +79,11 @@ export class StandInHosts {
         return readFileSync(join(this.folder, "log"), "utf8").split("Accepted publickey").length - 1;
     }
 
+    /** All that the hosts have received: "ADDRESS COMMAND". */
+    commands(): string[] {
+        return readFileSync(join(this.folder, "commands"), "utf8").split("\n").filter(Boolean);
+    }
+
     /** Names of the steps that the host with this address has received, in their order. */
     stepsOn(address: string): string[] {
         const commands = readFileSync(join(this.folder, "commands"), "utf8");
@@ -87,9 +92,11 @@ export class StandInHosts {
         );
     }
 
-    /** Accepts the logins with which a run begins, but ends no step until `thaw`. */
+    /** Accepts the logins with which a run begins, and the scripts, but ends no step until `thaw`. */
     freeze(): void {
-        this.runWith('[ "$SSH_ORIGINAL_COMMAND" = true ] || while [ -e "$0" ]; do sleep 0.2; done');
+        this.runWith(
+            'case $SSH_ORIGINAL_COMMAND in */step*) while [ -e "$0" ]; do sleep 0.2; done ;; *) cat >/dev/null ;; esac',
+        );
     }
 
     thaw(): void {
