@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { rpcKeepAlive } from "@pulumi/pulumi/runtime/settings";
 import { throwWithFixedMessage } from "./fixedMessage";
 import { isMocked } from "./mocks";
 import { resolved } from "./resolved";
@@ -20,6 +21,12 @@ export class ProgramWork {
         const started = work.catch(throwWithFixedMessage);
         started.catch(() => {}); // otherwise Node.js would report the error too, as one that nobody waits for
         return started;
+    }
+
+    /** Keeps the run open until this work ends. An inline program of the Automation API would end with its last resource. */
+    endWith(work: Promise<unknown>): void {
+        const release = rpcKeepAlive();
+        work.then(release, release);
     }
 
     /** Waits for these resources, and tells whether work on hosts may follow: not in a preview, and not after a failure. */

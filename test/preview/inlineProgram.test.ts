@@ -8,6 +8,7 @@ describe("inline program of the Automation API, without 'runner'", function () {
     this.timeout(300_000);
 
     let cluster: StandInCluster;
+    let project;
     before(async () => {
         cluster = await StandInCluster.start("inline", ".");
     });
@@ -25,7 +26,12 @@ describe("inline program of the Automation API, without 'runner'", function () {
                 .then(({ stdout }) => console.log(stdout));`;
         const { stack } = cluster;
         const args = ["--require=./package/loadTypeScript.js", "--eval", script];
-        return execFileSync(process.execPath, args, { cwd: stack.folder, env: stack.environment(), encoding: "utf8" });
+        return execFileSync(process.execPath, args, {
+            cwd: stack.folder,
+            env: stack.environment(),
+            encoding: "utf8",
+            stdio: "pipe",
+        });
     }
 
     it("previews a new stack with remote.Command", () => {
@@ -33,10 +39,18 @@ describe("inline program of the Automation API, without 'runner'", function () {
     });
 
     it("keeps the plugin that only its project settings name", () => {
-        const project = {
+        project = {
             plugins: { providers: [{ name: "kubeadm-ha", path: join(cluster.stack.folder, "package") }] },
         };
         assert.ok(run("up()", { runner: "plugin" }, project).includes(`${hostStepType} c-m1-join`));
+        assert.match(run("preview({ expectNoChanges: true })", {}, project), /\d+ unchanged/);
+    });
+
+    it("deletes nothing when the run is refused", () => {
+        const before = cluster.hosts.stepsOn("127.0.0.11");
+        const changes = { network: { cni: "none", serviceSubnet: "10.200.0.0/16" } };
+        assert.throws(() => run("up()", changes, project), /serviceSubnet/);
+        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.11"), before);
         assert.match(run("preview({ expectNoChanges: true })", {}, project), /\d+ unchanged/);
     });
 });
