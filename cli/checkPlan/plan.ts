@@ -177,7 +177,8 @@ function isAttempt(urn: string): boolean {
     return (
         types.includes(clusterType) &&
         types.includes(stashType) &&
-        (name.endsWith(attemptSuffix) || /-((changes|drains)(-ended)?|taints-applied|unreachable)$/.test(name))
+        (name.endsWith(attemptSuffix) ||
+            /-((changes|drains)(-ended)?|masters-ready|taints-applied|unreachable)$/.test(name))
     );
 }
 

@@ -25,6 +25,7 @@ import { followRename } from "../pulumi/followRename";
 import { hideFields } from "../pulumi/hideFields";
 import { allowLateHandlers } from "../pulumi/lateRejections";
 import { isMocked, withMockOutputs } from "../pulumi/mocks";
+import { deleteNothingAfterError } from "../pulumi/noDeletesAfterError";
 import { correctSdkFrames } from "../pulumi/sdkFrames";
 import { AdoptionGuard } from "./checks/adoptionGuard";
 import { checkAgainstState } from "./checks/againstState";
@@ -51,7 +52,7 @@ import { checkEtcd, configureSnapshotStore, createExternalEtcd } from "./phases/
 import { checkLocalVolumes } from "./phases/localVolumes";
 import { lookFirst } from "./phases/lookFirst";
 import { patchHosts } from "./phases/maintenanceRound";
-import { joinMasters, stageMasters, updateMasters } from "./phases/masters";
+import { afterAllMasters, joinMasters, stageMasters, updateMasters } from "./phases/masters";
 import { keepPausedWorkers, type PausedWorker } from "./phases/pausedWorkers";
 import { showProgress } from "./phases/progress";
 import { drainLeavingNodes } from "./phases/removal";
@@ -108,7 +109,7 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     const staged = stageMasters(shared, masters, [...compared, ...forgotten]); // `upgrade.before` follows
     const writable = stackedQuota(plan) ? staged.all : []; // a full etcd gets its higher quota there
     const granted = grantAccess(onMasterAfter([initialized, ...compared, ...writable]), child);
-    const updated = updateMasters(masters, initialized, staged, [granted, ...balancers.ready, ...forgotten]);
+    const updated = updateMasters(run, shared, initialized, staged, [granted, ...balancers.ready, ...forgotten]);
     removeRevokedAgain(lost, updated.all);
     const joined = joinMasters(masters, [initialized, ...forgotten, ...updated.all]);
     const balanced = balancers.setBackEnds(masters, joined.all);
@@ -121,10 +122,11 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     const prepared = workers.map((worker) => worker.prepared);
     const dnsAndProxy = updateKubeadmAddons(onMasterAfter([joined.on(on), ...updated.all]), prepared, child);
     publishCaBundle(onMasterAfter([joined.on(on), ...updated.all, ...dnsAndProxy]));
-    const beforeWorkers = [granted, ...balancers.ready, ...updated.all, ...dnsAndProxy];
+    const mastersReady = afterAllMasters(shared, updated, child);
+    const beforeWorkers = [granted, ...balancers.ready, mastersReady, ...dnsAndProxy];
     updateWorkers(plan, workers, initialized, beforeWorkers);
     const paused = keepPausedWorkers(run, shared, [initialized, ...beforeWorkers]);
-    const allJoined = joinWorkers(workers, [initialized, ...forgotten, ...updated.all, granted]).and(joined);
+    const allJoined = joinWorkers(workers, [initialized, ...forgotten, mastersReady, granted]).and(joined);
     upgradeAdoptedContainerd(plan, masters, workers, [...allJoined.all, ...balanced]);
     const tainted = changeTaints(run, run.resourcesSoFar());
     const addons = installAddons(run, shared, { initialized, granted, updated, allJoined, paused }); // each as soon as it can
@@ -145,6 +147,8 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     // Then Pulumi deletes the steps of the hosts that leave, in the opposite order: so a node leaves before its load balancer.
 
     void showProgress(run, changes);
+    run.work.endWith(finished);
+
     const components = { masters, workers, paused, balancers, etcd, addons, hosts };
     return { run, shared, ...components, updated, joined, tainted, finished };
 }
@@ -202,6 +206,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         args: LateClusterArgs,
         opts?: pulumi.ComponentResourceOptions,
     ): Promise<KubeadmCluster> {
+        deleteNothingAfterError();
         const { known, unknown } = await knownAddresses(args);
         const cluster = new KubeadmCluster(name, { recovered: await lastRecovered(name), ...known, unknown }, opts);
         if (unknown.length > 0) {
@@ -215,6 +220,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         keepSecretsOutOfDebugLog();
         silenceClosedChannel();
         failWithAnyResource();
+        deleteNothingAfterError();
         const inputs = readInputs(name, args);
         const resources: pulumi.Resource[] = [];
         super(clusterType, name, factsForPlan(inputs), withTransformations(opts, resources, inputs.recovery));

@@ -118,7 +118,11 @@ export abstract class ClusterNode extends NodeComponent {
      * @param initialized the initialization of the cluster
      * @param after steps before this node is changed; if their nodes leave too, they leave after this one
      */
-    reconcile(initialized: pulumi.Resource, after: pulumi.Resource[], reported?: StepInputs["reported"]): HostStep {
+    reconcile(
+        initialized: pulumi.Resource,
+        after: pulumi.Input<pulumi.Resource>[],
+        reported?: StepInputs["reported"],
+    ): HostStep {
         const { plan, gates, waits } = this.args;
         const inputs = {
             // With these in the command, a plan shows that they change.

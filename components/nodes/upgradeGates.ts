@@ -21,7 +21,7 @@ interface Occasion {
  * a round of maintenance, too.
  */
 export class UpgradeGates {
-    private readonly passed = new Map<pulumi.Resource, pulumi.Resource>();
+    private readonly passed = new Map<unknown, pulumi.Resource>();
 
     /** @param kubeconfig the administrator's, for the commands */
     constructor(
@@ -70,7 +70,7 @@ export class UpgradeGates {
     }
 
     /** Adds the gates behind these steps, for a step that must wait for both. */
-    behind(steps: pulumi.Resource[]): pulumi.Resource[] {
+    behind<Step extends pulumi.Input<pulumi.Resource>>(steps: Step[]): (Step | pulumi.Resource)[] {
         return [...new Set([...steps, ...steps.flatMap((step) => this.passed.get(step) ?? [])])];
     }
 

@@ -27,6 +27,7 @@ type Resources = pulumi.Input<pulumi.Resource>[];
 export class RolloutWaits {
     /** By the step that ends a node's turn. */
     private readonly waits = new Map<unknown, Promise<void>>();
+    private readonly groups = new Map<unknown, Resources>();
     private readonly nodes: Partial<Record<RolloutKind, Promise<NodeObject[]>>> = {};
 
     constructor(
@@ -45,7 +46,13 @@ export class RolloutWaits {
         if (!this.work.mayConnect) {
             return register(after);
         }
-        const recorded = this.work.start(this.begin(kind, host, after));
+        const recorded = this.work.start(
+            this.begin(
+                kind,
+                host,
+                after.flatMap((one) => this.groups.get(one) ?? [one]),
+            ),
+        );
         const step = register(afterWork(recorded, after));
         const wait = recorded.then(async (record) => {
             if (record && (await this.work.mayFollow([step]))) {
@@ -54,6 +61,11 @@ export class RolloutWaits {
         });
         this.waits.set(step, this.work.start(wait));
         return step;
+    }
+
+    /** A node whose step follows this resource waits as if it followed these steps. */
+    standsFor(group: pulumi.Resource, steps: Resources): void {
+        this.groups.set(group, steps);
     }
 
     /** Waits for all nodes that are registered so far. */

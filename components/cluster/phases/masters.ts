@@ -1,8 +1,9 @@
-import type * as pulumi from "@pulumi/pulumi";
+import * as pulumi from "@pulumi/pulumi";
 import type { ClusterContext } from "../../nodes/clusterContext";
 import { type JoiningMaster, reversedUpgrade } from "../../nodes/joiningMaster";
 import { allAtOnce, oneAtATime, type Rollout } from "../../nodes/rollout";
 import type { HostStep } from "../../ssh/hostStep";
+import type { Run } from "../run";
 
 /** Puts the next version beside the running one, on one master after another. Then `upgrade.before` runs. */
 export function stageMasters(
@@ -17,19 +18,44 @@ export function stageMasters(
 
 /** Gives one running master after another the configured version and settings. On a new master, nothing runs. */
 export function updateMasters(
-    masters: JoiningMaster[],
+    run: Run,
+    { gates }: ClusterContext,
     initialized: HostStep,
     staged: Rollout<JoiningMaster>,
     after: pulumi.Resource[],
 ): Rollout<JoiningMaster> {
+    const masters = staged.map((master) => master);
+    // A master that joins a running cluster stages nothing, so the others need not wait until it is prepared.
+    const stages = staged.map(({ config }, stage) =>
+        run.afterChecks(({ previous }) =>
+            previous.isInitialized && !previous.joined.has(config.name) ? initialized : stage,
+        ),
+    );
+    const beforeFirst = [...stages, ...gates.behind(staged.all).filter((one) => !staged.all.includes(one as HostStep))];
     return oneAtATime(masters, (master, earlier) =>
         master.reconcile(
             initialized,
             // The engine writes the whole state for each resource that gets a new master as a dependency.
-            [...after, ...(earlier.length > 0 ? earlier : staged.all)],
+            [...after, ...(earlier.length > 0 ? earlier : beforeFirst)],
             { by: staged.on(master), files: reversedUpgrade },
         ),
     );
+}
+
+/**
+ * One resource stands for the updates of all masters, and for `upgrade.after`. The engine writes the whole state for each resource
+ * whose dependencies change, so those of a worker must not name the masters. It orders deletes only by direct dependencies: a
+ * worker that leaves may do so after the masters of the same run. Its workloads have moved before (removal.ts).
+ */
+export function afterAllMasters(
+    { cluster, gates, waits }: ClusterContext,
+    updated: Rollout<JoiningMaster>,
+    opts: pulumi.CustomResourceOptions,
+): pulumi.Resource {
+    const dependsOn = gates.behind(updated.all);
+    const ready = new pulumi.Stash(`${cluster}-masters-ready`, { input: true }, { ...opts, dependsOn });
+    waits.standsFor(ready, dependsOn);
+    return ready;
 }
 
 /**
