@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { ClusterConfig } from "../config/schema/cluster";
 import { run } from "../lab/run";
+import { usePackage } from "../test/support/engine/projects";
 import { UserCluster } from "../test/support/lab/userCluster";
 import { kubectlPath } from "../toolchain/locate";
 import { ByHand } from "./byHand";
@@ -13,9 +14,10 @@ import { type Span, spansOf } from "./stepLog";
 export const threeMasters = ["m1", "m2", "m3"];
 export const twoWorkers = ["w1", "w2"];
 
-/** Starts hosts for a load balancer, three masters and two workers, and removes them after the work. */
-export async function withLab<T>(work: (cluster: UserCluster) => Promise<T>): Promise<T> {
+/** Starts hosts for a load balancer, three masters and two workers, and removes them after the work. @param commit of the package */
+export async function withLab<T>(work: (cluster: UserCluster) => Promise<T>, commit?: string): Promise<T> {
     const cluster = new UserCluster("bench");
+    usePackage(cluster.stack.folder, commit);
     Object.assign(cluster.stack.variables, plainPulumi);
     try {
         await cluster.lab.up(["lb", ...threeMasters, ...twoWorkers]);

@@ -5,6 +5,7 @@ import type { BenchOptions, Picture, Say, Section } from "./section";
 import { ratio, seconds } from "./statistics";
 import type { Span } from "./stepLog";
 import { type TimelineRun, timeline } from "./timeline";
+import { type Side, sidesOf } from "./versions";
 
 const fiveMasters = [...threeMasters, "m4", "m5"];
 
@@ -15,14 +16,17 @@ interface Round {
 }
 
 /** Creates a cluster with three masters, then grows it to five. Compares `pulumi up` with a handwritten script. */
-export async function createAndGrow(say: Say, { rounds = 3 }: BenchOptions): Promise<Section> {
-    const own: Round[] = [];
+export async function createAndGrow(say: Say, { rounds = 3, against }: BenchOptions): Promise<Section> {
+    const sides = sidesOf(against).map((side) => ({ ...side, rounds: [] as Round[] }));
+    const own = sides[0].rounds;
     const byHand: Round[] = [];
     for (let round = 1; round <= rounds; round++) {
-        own.push(await withLab((cluster) => ownRound(cluster)));
+        for (const side of sides) {
+            side.rounds.push(await withLab(ownRound, side.commit));
+        }
         byHand.push(await withLab((cluster) => roundByHand(cluster)));
         say(
-            `round ${round} of ${rounds}: ${rowsOf(own, byHand)
+            `round ${round} of ${rounds}: ${rowsOf(sides, byHand)
                 .map((row) => row.join(", "))
                 .join("; ")}`,
         );
@@ -37,7 +41,7 @@ export async function createAndGrow(say: Say, { rounds = 3 }: BenchOptions): Pro
                 "([bench/by-hand](../bench/by-hand)). It uses the same bundle and checksums, runs in parallel what " +
                 "can run in parallel, and has one shared SSH connection to each host. Unlike `init`, it sets up no encryption, audit log, snapshots or health check.",
         ],
-        tables: [{ titles: ["", "pulumi up", "script", "ratio"], rows: rowsOf(own, byHand) }],
+        tables: [{ titles: ["", "version", "pulumi up", "script", "ratio"], rows: rowsOf(sides, byHand) }],
         pictures: [picture("create", own, byHand), picture("grow", own, byHand)],
         limits: [
             "The pictures show the last round: which step ran on which host at what time, from the hosts' step " +
@@ -47,11 +51,19 @@ export async function createAndGrow(say: Say, { rounds = 3 }: BenchOptions): Pro
     };
 }
 
-function rowsOf(own: Round[], byHand: Round[]): string[][] {
-    return (["create", "grow"] as const).map((what) => {
-        const [one, other] = [own, byHand].map((all) => all.map((round) => round[what].end - round[what].begin));
-        return [what === "create" ? "create" : "grow 3 → 5", seconds(one), seconds(other), ratio(one, other)];
-    });
+function rowsOf(sides: (Side & { rounds: Round[] })[], byHand: Round[]): string[][] {
+    return (["create", "grow"] as const).flatMap((what) =>
+        sides.map(({ title, rounds }) => {
+            const [one, other] = [rounds, byHand].map((all) => all.map((round) => round[what].end - round[what].begin));
+            return [
+                what === "create" ? "create" : "grow 3 → 5",
+                title,
+                seconds(one),
+                seconds(other),
+                ratio(one, other),
+            ];
+        }),
+    );
 }
 
 function picture(what: "create" | "grow", own: Round[], byHand: Round[]): Picture {

@@ -3,14 +3,12 @@ import { copyFileSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { stringify } from "yaml";
 import type { ClusterConfig } from "../config/schema/cluster";
-import { addPlugin, installed } from "../test/support/engine/projects";
+import { addPlugin, installed, usePackage } from "../test/support/engine/projects";
 import { TestStack } from "../test/support/engine/stack";
 import type { StandInHosts } from "../test/support/engine/standInHosts";
-import { plainPulumi } from "./engine";
+import { withStateWrites } from "../test/support/engine/stateWrites";
+import { type Cost, measured, plainPulumi } from "./engine";
 import { bytes } from "./statistics";
-
-/** Masters of each benchmark cluster on loopback. It also has a load balancer. */
-const masters = ["m1", "m2", "m3"];
 
 /** Writes the state only once, at the end. This saves time if only the state is needed. */
 export const writeStateOnce = { PULUMI_SKIP_CHECKPOINTS: "true", PULUMI_EXPERIMENTAL: "true" };
@@ -29,11 +27,17 @@ function installedStack(): TestStack {
  */
 export class LoopbackStack {
     readonly stack = installedStack();
+    /** `setWorkers` writes these two into the configuration. */
+    masters = 3;
+    settings: Partial<ClusterConfig> = {};
 
+    /** @param commit of the package. Default: the present code */
     constructor(
         private readonly hosts: StandInHosts,
         private readonly runner: Runner = "command",
+        commit?: string,
     ) {
+        usePackage(this.stack.folder, commit);
         if (runner === "plugin") {
             addPlugin(this.stack.folder);
         }
@@ -43,11 +47,12 @@ export class LoopbackStack {
     setWorkers(count: number, names: "plain" | "hashed" = "plain"): void {
         const { port, hostKey } = this.hosts;
         const knownHosts = join(this.stack.folder, "known_hosts");
-        const master = (name: string, index: number) => ({ name, host: `127.0.0.${index + 11}` });
+        const master = (_: unknown, index: number) => ({ name: `m${index + 1}`, host: `127.0.0.${index + 11}` });
+        const masters = Array.from({ length: this.masters }, master);
         const worker = (_: unknown, index: number) => ({ name: `w${index + 1}`, host: workerAddress(index + 1) });
         const workers = Array.from({ length: count }, worker);
         const loadBalancer = { host: "127.0.0.10" };
-        const all = [loadBalancer, ...masters.map(master), ...workers];
+        const all = [loadBalancer, ...masters, ...workers];
         writeFileSync(knownHosts, all.map(({ host }) => `[${host}]:${port} ${hostKey}\n`).join(""));
         if (names === "hashed") {
             execFileSync("ssh-keygen", ["-q", "-H", "-f", knownHosts], { stdio: "ignore" });
@@ -58,9 +63,10 @@ export class LoopbackStack {
                 runner: this.runner,
                 ssh: { port, privateKeyFile: this.hosts.privateKeyFile(), knownHosts },
                 loadBalancer,
-                masters: masters.map(master),
+                masters,
                 // A /24 for each of thousands of nodes. No add-ons, because there is no API server.
                 network: { cni: "none", podSubnet: "172.16.0.0/12" },
+                ...this.settings,
             },
         });
         const workersFile = join(this.stack.folder, "workers.yaml");
@@ -164,6 +170,16 @@ function counted(types: string[]): Counts {
 
 /** `pulumi up` as the benchmarks run it. */
 export const up = ["up", "--yes", "--skip-preview"];
+
+export interface CostOfUp extends Cost {
+    /** Of the state. */
+    writes: number;
+}
+
+export async function costOfUp(stack: TestStack): Promise<CostOfUp> {
+    const { result, writes } = await withStateWrites(stateFile(stack), () => measured(stack, up));
+    return { ...result, writes };
+}
 
 interface StateResource {
     urn: string;

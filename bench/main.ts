@@ -11,6 +11,7 @@ import { runMain } from "../toolchain/runMain";
 import { cpuShares } from "./cpuShares";
 import { createAndGrow } from "./createAndGrow";
 import { fromNothing } from "./fromNothing";
+import { growth } from "./growth";
 import { joinWorkers } from "./joinWorkers";
 import { noop } from "./noop";
 import { pageOf } from "./page";
@@ -20,6 +21,7 @@ import { stateOfWorkers } from "./stateOfWorkers";
 import { status } from "./status";
 import { upgrade } from "./upgrade";
 import { upOfMany } from "./upOfMany";
+import { versionAt } from "./versions";
 
 const benches: Bench[] = [
     {
@@ -38,11 +40,8 @@ const benches: Bench[] = [
     { name: "noop", words: "pulumi up that changes nothing, compared with a program that does nothing", run: noop },
     { name: "preview", words: "pulumi preview of 10 to 1,000 workers, compared with the same program", run: preview },
     { name: "state", words: "size of each worker's state, and of its parts", run: stateOfWorkers },
-    {
-        name: "up",
-        words: "pulumi up of 100 to 500 new workers, compared with a program that does nothing",
-        run: upOfMany,
-    },
+    { name: "growth", words: "Pulumi's work in a growth, with 2 and 30 workers", run: growth },
+    { name: "up", words: "Pulumi's work in a create, a growth and a change, with 100 workers", run: upOfMany },
     { name: "nothing", words: "time that npm start takes on an empty cache, as recorded here", run: fromNothing },
 ];
 
@@ -51,6 +50,7 @@ const program = new Command("npm run bench --")
     .addArgument(new Argument("[names...]", "default: all").choices(benches.map(({ name }) => name)))
     .option("--rounds <number>", "how often each side is measured", Number)
     .option("--sizes <n,n…>", "numbers of workers", (sizes) => sizes.split(",").map(Number))
+    .option("--against <commit>", "create and growth also measure the package of this commit")
     .option("--note <text>", "sets the note at the top of the page; an empty one removes it")
     .addOption(new Option("--page", "only writes the page from earlier results").conflicts(["rounds", "sizes"]))
     .addHelpText(
@@ -99,7 +99,10 @@ function keep(name: string, section: Section): void {
         return { file, words };
     });
     const results = readResults();
-    write({ ...results, sections: { ...results.sections, [name]: { ...section, pictures } } });
+    write({
+        ...results,
+        sections: { ...results.sections, [name]: { ...section, version: versionAt("HEAD"), pictures } },
+    });
 }
 
 /** Content of docs/performance.json. */
@@ -119,9 +122,8 @@ function readResults(): Results {
 function writePage(): void {
     const { note, sections: measured } = readResults();
     const sections = benches.flatMap(({ name }) => (measured[name] ? [{ ...measured[name], name }] : []));
-    const missing = benches.filter(({ name }) => !measured[name]);
     const machine = `${cpus().length} cores, ${Math.round(totalmem() / 2 ** 30)} GiB`;
-    writeFileSync(join(docs, "performance.md"), pageOf({ sections, machine, note, missing }));
+    writeFileSync(join(docs, "performance.md"), pageOf({ sections, machine, note }));
 }
 
 runMain(main);

@@ -1,4 +1,4 @@
-import type { Bench, Section, Table } from "./section";
+import type { Section, Table } from "./section";
 
 type NamedSection = Section & { name: string };
 
@@ -9,8 +9,6 @@ export interface Page {
     machine: string;
     /** What else a reader must know about the measurements. */
     note?: string;
-    /** Benchmarks without results. */
-    missing: Pick<Bench, "name" | "words">[];
 }
 
 const head = `# Performance
@@ -23,19 +21,14 @@ The benchmarks use the installed package, \`runner: command\`, a file backend, a
 `;
 
 /** Returns the text of docs/performance.md. */
-export function pageOf({ sections, machine, note, missing }: Page): string {
-    return [
-        head.replace("%MACHINE%", machine),
-        ...(note ? [`${note}\n`] : []),
-        ...sections.map(partOf),
-        ...(missing.length > 0 ? [partOfMissing(missing)] : []),
-    ].join("\n");
+export function pageOf({ sections, machine, note }: Page): string {
+    return [head.replace("%MACHINE%", machine), ...(note ? [`${note}\n`] : []), ...sections.map(partOf)].join("\n");
 }
 
-function partOf({ name, title, outdated, words, tables, pictures, limits }: NamedSection): string {
+function partOf({ name, title, version, outdated, words, tables, pictures, limits }: NamedSection): string {
     const blocks = [
         `## ${title}`,
-        `Command: ${commandOf(name)}`,
+        `\`npm run bench -- ${name}\`, version ${version}`,
         ...(outdated ? [`**These figures are not current.** ${outdated}`] : []),
         ...words,
         ...tables.map(asMarkdown),
@@ -43,15 +36,6 @@ function partOf({ name, title, outdated, words, tables, pictures, limits }: Name
         ...limits,
     ];
     return `${blocks.join("\n\n")}\n`;
-}
-
-function partOfMissing(missing: Page["missing"]): string {
-    const rows = missing.map(({ name, words }) => [commandOf(name), words]);
-    return `## Without a result\n\n${asMarkdown({ titles: ["command", "measures"], rows })}\n`;
-}
-
-function commandOf(name: string): string {
-    return `\`npm run bench -- ${name}\``;
 }
 
 function asMarkdown({ titles, rows }: Table): string {

@@ -3,6 +3,8 @@ export interface Section {
     title: string;
     /** Time of the measurement, in ISO format. The page does not show it. */
     date: string;
+    /** Of the code that was measured. bench/main.ts sets it. */
+    version?: string;
     /** Why the figures no longer describe the code. Set by hand in docs/performance.json; a new measurement removes it. */
     outdated?: string;
     /** Paragraphs before the tables. */
@@ -35,6 +37,8 @@ export interface BenchOptions {
     rounds?: number;
     /** Numbers of workers. Default: depends on the benchmark. */
     sizes?: number[];
+    /** A commit whose package is measured in the same rounds. Default: none. */
+    against?: string;
 }
 
 /** A benchmark, by the name that `npm run bench -- NAME` takes. */

@@ -32,8 +32,6 @@ function section(perWorker: number, rows: string[][]): Section {
         words: [`Each worker has ${rows.length} resources and ${bytes(perWorker)} of state in the file backend.`],
         tables: [{ titles: ["resource", "connection", "stdin", "rest", "total"], rows }],
         pictures: [],
-        limits: [
-            "A `remote.Command` keeps each input twice. The stdin of `host` includes the scripts that the worker runs.",
-        ],
+        limits: ["A `remote.Command` keeps each input twice. The state has only the digest of the scripts."],
     };
 }

@@ -7,6 +7,7 @@ describe("benchmark page", () => {
         name: "grow",
         title: "Grow",
         date: "2026-01-31T12:00:00.000Z",
+        version: "0.4.0",
         words: ["From three to five."],
         tables: [{ titles: ["", "ratio"], rows: [["grow", "1.10 ×"]] }],
         pictures: [{ file: "grow.svg", words: "steps over time" }],
@@ -18,12 +19,11 @@ describe("benchmark page", () => {
             sections: [section, section],
             machine,
             note: "The disk is slow.",
-            missing: [],
         }).split("\n## ");
         assert.match(head, /^# Performance\n[\s\S]*\(2 cores, 24 GiB\)[\s\S]*\n\nThe disk is slow\.\n$/);
         const expected = [
             "Grow",
-            "Command: `npm run bench -- grow`",
+            "`npm run bench -- grow`, version 0.4.0",
             "From three to five.",
             "|  | ratio |\n|---|---|\n| grow | 1.10 × |",
             "![steps over time](grow.svg)",
@@ -33,12 +33,7 @@ describe("benchmark page", () => {
     });
 
     it("marks outdated figures before it shows them", () => {
-        const page = pageOf({ sections: [{ ...section, outdated: "Joins have changed." }], machine, missing: [] });
+        const page = pageOf({ sections: [{ ...section, outdated: "Joins have changed." }], machine });
         assert.match(page, /\n\*\*These figures are not current\.\*\* Joins have changed\.\n\nFrom three to five/);
-    });
-
-    it("lists the benchmarks without a result", () => {
-        const page = pageOf({ sections: [], machine, missing: [{ name: "up", words: "many workers" }] });
-        assert.match(page, /\n## Without a result\n[\s\S]*\n\| `npm run bench -- up` \| many workers \|\n$/);
     });
 });
