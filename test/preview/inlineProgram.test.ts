@@ -8,11 +8,14 @@ describe("inline program of the Automation API, without 'runner'", function () {
     this.timeout(300_000);
 
     let cluster: StandInCluster;
-    let project;
     before(async () => {
         cluster = await StandInCluster.start("inline", ".");
     });
     after(() => cluster?.remove());
+
+    const withPlugin = () => ({
+        plugins: { providers: [{ name: "kubeadm-ha", path: join(cluster.stack.folder, "package") }] },
+    });
 
     function run(operation, changes = {}, project = {}) {
         const config = cluster.config(changes, ["m1"], []);
@@ -39,14 +42,13 @@ describe("inline program of the Automation API, without 'runner'", function () {
     });
 
     it("keeps the plugin that only its project settings name", () => {
-        project = {
-            plugins: { providers: [{ name: "kubeadm-ha", path: join(cluster.stack.folder, "package") }] },
-        };
+        const project = withPlugin();
         assert.ok(run("up()", { runner: "plugin" }, project).includes(`${hostStepType} c-m1-join`));
         assert.match(run("preview({ expectNoChanges: true })", {}, project), /\d+ unchanged/);
     });
 
     it("deletes nothing when the run is refused", () => {
+        const project = withPlugin();
         const before = cluster.hosts.stepsOn("127.0.0.11");
         const changes = { network: { cni: "none", serviceSubnet: "10.200.0.0/16" } };
         assert.throws(() => run("up()", changes, project), /serviceSubnet/);
