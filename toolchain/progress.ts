@@ -15,8 +15,14 @@ interface Planned {
     took?: number;
 }
 
-/** Until about this much work is done, the estimate trusts the recorded costs more than this machine's pace. */
-const trustedSeconds = 60;
+/** The ends of the range assume these multiples of the recorded costs. Whole builds have had 1.2 to 4.8. */
+const assumedPaces = [1, 5];
+
+/**
+ * Until this much work is done, the assumed paces count more than the measured one. The first stage alone misleads: it
+ * shares the cores with downloads and with the lab's root file system.
+ */
+const assumedCpuSeconds = 600;
 
 /** Knows what is being made, and estimates the rest. */
 export class Progress {
@@ -61,18 +67,25 @@ export class Progress {
         const running = open.find(({ began }) => began !== undefined);
         const count = `${this.stages.length - open.length + 1}/${this.stages.length}`;
         const doing = running ? `compiling ${running.title} (${count})` : "preparing to compile";
-        return `${spent}: ${doing}, about ${Math.ceil(this.secondsFor(open) / 60)} min left`;
+        const [least, most] = assumedPaces.map((assumed) => Math.ceil(this.secondsFor(open, assumed) / 60));
+        return `${spent}: ${doing}, ${least === most ? "about" : `${least} to`} ${most} min left`;
     }
 
-    private secondsFor(open: Planned[]): number {
-        // A stage that came from the compile cache says nothing about the pace, and one that is overdue does.
-        const telling = this.stages.filter(
-            (stage) => this.spentOn(stage) > stage.expected / (open.includes(stage) ? 1 : 4),
-        );
-        const pace =
-            (trustedSeconds + sum(telling.map((stage) => this.spentOn(stage)))) /
-            (trustedSeconds + sum(telling.map(({ expected }) => expected)));
+    private secondsFor(open: Planned[], assumedPace: number): number {
+        // A stage that came from the compile cache says nothing about the pace.
+        const ended = this.stages.filter(({ took = 0, expected }) => took > expected / 4);
+        const running = open.filter(({ began }) => began !== undefined);
+        // A running stage can show that the machine is slower, but not that it is faster.
+        const pace = Math.max(this.paceOf(ended, assumedPace), this.paceOf([...ended, ...running], assumedPace));
         return sum(open.map((stage) => Math.max(stage.expected * pace - this.spentOn(stage), 1)));
+    }
+
+    private paceOf(measured: Planned[], assumedPace: number): number {
+        const weight = assumedCpuSeconds / this.cores;
+        return (
+            (weight * assumedPace + sum(measured.map((stage) => this.spentOn(stage)))) /
+            (weight + sum(measured.map(({ expected }) => expected)))
+        );
     }
 
     private spentOn({ began, took }: Planned): number {
