@@ -1,4 +1,5 @@
 import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Command } from "commander";
@@ -13,8 +14,10 @@ import { asStarted } from "../toolchain/sudo";
 import { keepPluginRunner } from "./devRunner";
 import { Lab } from "./lab";
 import { defaultHosts } from "./labHosts";
+import { runLogged } from "./loggedRun";
 import { Machine } from "./machine";
 import { preflight } from "./preflight";
+import { phaseFilter } from "./pulumiPhases";
 import { devLab } from "./registry";
 import { refuseMachine } from "./requirements";
 
@@ -30,6 +33,7 @@ You can run it again at any time: it continues where it stopped.
 To remove the cluster: npm run pulumi -- destroy, then npm run lab -- down. More: docs/lab.md`;
 
 const toolchain = [...pulumiPieces, "lab-rootfs", "bundle"];
+const tsx = join(projectFolder, "node_modules", ".bin", "tsx");
 
 /**
  * npm start: sets up the toolchain, the lab and a highly available cluster on a machine that has none of them.
@@ -45,7 +49,7 @@ async function main(): Promise<void> {
     if (keepPluginRunner(devStackFile, join(stateFolder(), "pulumi/.pulumi/stacks/kubeadm-ha/dev.json"))) {
         console.log("Pulumi.dev.yaml now has 'runner: plugin', with which this cluster was created (docs/runners.md).");
     }
-    await stage("Cluster", () => npmRun("pulumi", ["up", "--yes", "--skip-preview"]));
+    await stage("Cluster", pulumiUp);
     await stage("Nodes become Ready", () =>
         npmRun("kubectl", ["wait", "--for=condition=Ready", "nodes", "--all", "--timeout=300s"]),
     );
@@ -75,21 +79,30 @@ async function stage(title: string, work: () => Promise<unknown>): Promise<void>
     console.log(`== ${title}: ${inWords((Date.now() - started) / 1000)}`);
 }
 
+/** Without a terminal, Pulumi prints hundreds of events. They go to a log, and the user sees the phases. */
+async function pulumiUp(): Promise<void> {
+    const args = ["up", "--yes", "--skip-preview"];
+    if (process.stdin.isTTY && process.stdout.isTTY && process.env.TERM !== "dumb") {
+        return npmRun("pulumi", args);
+    }
+    const log = join(stateFolder(), "start.log");
+    console.log(`Pulumi's full output is in ${log}`);
+    if ((await runLogged(tsx, ["toolchain/pulumi.ts", ...args], log, phaseFilter())) !== 0) {
+        throw failure(`pulumi up failed; see its messages above, and ${log}.`);
+    }
+}
+
 /** Runs a script of the toolchain on this terminal, as `npm run` does. */
 async function npmRun(command: "pulumi" | "kubectl" | "cli", args: string[]): Promise<void> {
-    const tsx = join(projectFolder, "node_modules", ".bin", "tsx");
-    const script = join("toolchain", `${command}.ts`);
-    const status = await new Promise<number | null>((resolve, reject) => {
-        const child = spawn(tsx, [script, ...args], { cwd: projectFolder, stdio: "inherit" });
-        child.on("error", reject);
-        child.on("close", resolve);
-    });
+    const child = spawn(tsx, [`toolchain/${command}.ts`, ...args], { cwd: projectFolder, stdio: "inherit" });
+    const [status] = await once(child, "close");
     if (status !== 0) {
-        throw new Error(
-            `${command === "cli" ? "npm run" : command} ${args[0]} failed; see its messages above. ` +
-                `Fix the cause, then run ${asStarted("npm start")} again: it continues from here.`,
-        );
+        throw failure(`${command === "cli" ? "npm run" : command} ${args[0]} failed; see its messages above.`);
     }
+}
+
+function failure(what: string): Error {
+    return new Error(`${what} Fix the cause, then run ${asStarted("npm start")} again: it continues from here.`);
 }
 
 const whatNext = `
