@@ -186,6 +186,7 @@ set_up_services
 if has_joined || keeps_old_containerd; then wake_runtime; else configure_containerd; fi
 if [ ! -d "$staged" ]; then
   import_images
+  finish_installation
   unpin_former_images
 fi
 if [ "$ROLE" = master ]; then run systemctl start kubeadm-ha-shutdown; fi

@@ -185,6 +185,8 @@ install_packages() {
   programs_process=$!
 }
 
+finish_installation() { [ -z "$programs_process" ] || wait "$programs_process" || die "the installed programs could not be written to the disk"; }
+
 # Refuses nothing, because the bundle's containerd is found first.
 refuse_unfit_containerd() { :; }
 
@@ -271,7 +273,6 @@ import_images() {
 # Unpins the images of previous bundles: kubelet may remove them when it needs disk space.
 unpin_former_images() {
   local of_former image images
-  [ -z "$programs_process" ] || wait "$programs_process" || die "the installed programs could not be written to the disk"
   of_former="labels.\"$bundle_label\",labels.\"$bundle_label\"!=$(cat "$installed_stamp"),labels.\"${pin%=*}\"==${pin#*=}"
   images=$(ctr --namespace k8s.io images ls --quiet "$of_former" 2>>"$STEP_LOG") || die "containerd cannot list its images"
   for image in $images; do

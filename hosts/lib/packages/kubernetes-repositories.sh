@@ -175,4 +175,6 @@ install_staged() {
 
 import_images() { :; }
 
+finish_installation() { :; }
+
 unpin_former_images() { :; }
