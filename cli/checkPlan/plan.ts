@@ -112,11 +112,13 @@ export function readPlan(text: string): Plan {
     if (steps.length === 0) {
         throw new Error("The plan is incomplete: it has no step, not even the stack.");
     }
-    const attempts = new Map(steps.filter(({ urn }) => isAttempt(urn)).map((one) => [partsOfUrn(one.urn).name, one]));
+    const attempts = new Map(
+        steps.filter(({ urn }) => isBookkeeping(urn)).map((one) => [partsOfUrn(one.urn).name, one]),
+    );
     const lackingLogin = steps.filter(({ urn, newState }) => isCluster(urn) && newState?.inputs.missingLogin);
     // With --refresh, the plan begins with one such step for each resource.
     const resources = steps
-        .filter(({ op, urn }) => op !== "refresh" && !isAttempt(urn))
+        .filter(({ op, urn }) => op !== "refresh" && !isBookkeeping(urn))
         .filter((step) => step.op !== "update" || !lackingLogin.includes(step))
         .map(({ op, urn, oldState, newState, diffReasons }) => {
             const { types, name } = partsOfUrn(urn);
@@ -171,8 +173,8 @@ function recordIn(state?: { inputs: Inputs }): z.output<typeof attemptRecord> | 
     return typeof input === "string" ? undefined : input;
 }
 
-/** Whether this only records a step or a run, which the plan names anyway. */
-function isAttempt(urn: string): boolean {
+/** Whether this only records or orders steps, which the plan names anyway. */
+function isBookkeeping(urn: string): boolean {
     const { types, name } = partsOfUrn(urn);
     return (
         types.includes(clusterType) &&

@@ -50,6 +50,8 @@ export interface PreviousCluster {
     changes: ChangeRecord & { ended: number };
     /** By the name of the worker. */
     paused: Map<string, PauseRecord>;
+    /** Of its steps and records, by their names. */
+    outputs: Map<string, Record<string, unknown>>;
     /** The names of its records. */
     stashes: string[];
     taints?: TaintRecord;
@@ -149,6 +151,7 @@ export function previousCluster(state: ResourceOutputs, cluster: string, id?: st
                 .filter((name) => name.endsWith("-paused"))
                 .map((name) => [name.replace(/-paused$/, ""), revealed(stashed(name)) as PauseRecord]),
         ),
+        outputs: new Map([...steps, ...stashes.values()].map((one) => [one.name, one.outputs])),
         stashes: [...stashes.keys()],
         taints: taints && { ...taints, applied: Number(stashed("taints-applied") ?? 0) },
         steps: steps.map(({ type, name, outputs }) => ({ type, name, outputs, attempt: attemptOf(name) })),

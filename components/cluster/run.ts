@@ -5,13 +5,14 @@ import type { BroughtKeys } from "../hostFiles/encryptionConfiguration";
 import type { MachineFacts } from "../machines/machineRecord";
 import type { PauseRecord } from "../nodes/pauseRecord";
 import { lastResourceOutputs, type ResourceOutputs } from "../pulumi/lastOutputs";
+import { nameInUrn } from "../pulumi/nameInUrn";
 import { ProgramWork } from "../pulumi/programWork";
 import { resolved } from "../pulumi/resolved";
 import { AnyMaster } from "../ssh/anyMaster";
 import { runStep } from "../ssh/hostScripts";
 import { PlannedSteps } from "../ssh/plannedSteps";
 import type { HostCommand } from "../ssh/runOnHosts";
-import type { StepRunner } from "../ssh/stepRunner";
+import type { LastOutputsOf, StepRunner } from "../ssh/stepRunner";
 import type { ClusterInputs } from "./clusterInputs";
 import { type ClusterRecord, recordIn } from "./clusterRecord";
 import type { FirstMaster } from "./firstMaster";
@@ -73,7 +74,7 @@ export class Run {
         );
         const checked = this.readState().then(async (last) => ({ ...last, ...(await check(this, last)) }));
         this.checked = this.work.start(checked);
-        this.runner = inputs.runner.forSteps(this.afterChecks(({ state }) => state));
+        this.runner = inputs.runner.forSteps(this.afterChecks((last) => lastOutputsIn(last, inputs.name)));
     }
 
     /** Starts work of the program once the checks have passed. A resource or an output must wait for the result. */
@@ -112,4 +113,8 @@ export class Run {
         const previous = previousCluster(state, name, await resolved(this.firstMaster.id.result));
         return { isRead: true, state, previous: recovery?.complete(previous) ?? previous, record };
     }
+}
+
+function lastOutputsIn({ state, previous }: LastState, cluster: string): LastOutputsOf {
+    return (urn) => state[urn]?.outputs ?? previous.outputs.get(nameInUrn(urn).slice(cluster.length + 1));
 }

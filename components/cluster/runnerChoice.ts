@@ -3,13 +3,12 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { sshEndpoints } from "../../config/ssh/sshEndpoint";
 import { ConfigError } from "../../config/validation/configError";
-import type { ResourceOutputs } from "../pulumi/lastOutputs";
 import { isMocked } from "../pulumi/mocks";
 import { hostStepType } from "../pulumi/pluginTypes";
 import { pluginOfProject, requirePlugin } from "../pulumi/requirePlugin";
 import { stateHasType } from "../pulumi/stateHasType";
 import { commandRunner } from "../ssh/commandRunner";
-import { pluginRunner, type StepRunner } from "../ssh/stepRunner";
+import { type LastOutputsOf, pluginRunner, type StepRunner } from "../ssh/stepRunner";
 import type { StepInState } from "./previousCluster";
 import { askPlugin } from "./progress";
 
@@ -23,7 +22,7 @@ export interface Runner {
     name: RunnerName;
     warnings: string[];
     /** @param state of the stack before this run */
-    forSteps(state: Promise<ResourceOutputs>): StepRunner;
+    forSteps(state: Promise<LastOutputsOf>): StepRunner;
     /** Returns the warnings. @throws RunError if it cannot take over the steps that the state has */
     takeOver(steps: StepInState[]): string[];
     /** Returns the steps whose hosts do not answer. */

@@ -53,7 +53,8 @@ export class LoadBalancer extends pulumi.ComponentResource {
         const { plan, host, pki, machines } = args;
         this.config = host;
         const rebuilds = machines?.get(host.name)?.record(this);
-        this.host = clusterHost(args, host.name, { rebuilds, scripts: loadBalancerScripts() });
+        const isBooting = machines?.get(host.master ?? host.name)?.isBooting;
+        this.host = clusterHost(args, host.name, { rebuilds, isBooting, scripts: loadBalancerScripts() });
         const after = (dependsOn: pulumi.ResourceOptions["dependsOn"]): pulumi.ResourceOptions => ({
             parent: this,
             dependsOn,

@@ -14,6 +14,7 @@ import { isBooting, type MachineFacts, nextRecord } from "./machineRecord";
 export class Machine {
     /** Number of times that the host was set up again, including this run. */
     readonly rebuilds: pulumi.Output<number>;
+    readonly isBooting: Promise<boolean>;
 
     constructor(
         private readonly cluster: string,
@@ -23,6 +24,7 @@ export class Machine {
         private readonly work: ProgramWork,
     ) {
         this.rebuilds = pulumi.output(facts.then((known) => nextRecord(known).rebuilds));
+        this.isBooting = work.start(facts.then(isBooting));
     }
 
     /** Saves the record, and waits for a machine that boots. Returns `rebuilds`, for the steps that come afterwards. */
@@ -54,7 +56,7 @@ export class Machine {
 
     /** Waits for the sshd of a new or changed machine. @param parent shows the progress */
     async booted(parent: pulumi.Resource): Promise<void> {
-        if (isBooting(await this.facts) && this.work.mayConnect) {
+        if ((await this.isBooting) && this.work.mayConnect) {
             await waitForSshd((await resolved(this.access.connection(this.name))) as Connection, parent);
         }
     }

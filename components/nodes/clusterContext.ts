@@ -45,13 +45,14 @@ export interface ClusterStepArgs extends Pick<ClusterContext, "cluster" | "plan"
 export function clusterHost(
     { cluster, clusterId, wholeCluster, access, runner, isRecovered, repairs, planned, machines }: ClusterContext,
     name: string,
-    own: Pick<HostArgs, "rebuilds" | "scripts" | "brief">,
+    own: Pick<HostArgs, "rebuilds" | "scripts" | "brief" | "isBooting">,
 ): Host {
     const shared = { cluster, clusterId, wholeCluster, access, runner, isRecovered, planned };
     return new Host(name, {
         ...shared,
         repairs: repairs[name],
         plannedRebuilds: machines?.get(name)?.rebuilds,
+        isBooting: machines?.get(name)?.isBooting,
         ...own,
     });
 }

@@ -71,7 +71,12 @@ export class UpgradeGates {
 
     /** Adds the gates behind these steps, for a step that must wait for both. */
     behind<Step extends pulumi.Input<pulumi.Resource>>(steps: Step[]): (Step | pulumi.Resource)[] {
-        return [...new Set([...steps, ...steps.flatMap((step) => this.passed.get(step) ?? [])])];
+        return [...new Set([...steps, ...this.following(steps)])];
+    }
+
+    /** Only those gates. */
+    following(steps: unknown[]): pulumi.Resource[] {
+        return steps.flatMap((step) => this.passed.get(step) ?? []);
     }
 
     /** @param reports output of steps; a node that is upgraded reports "from=VERSION" */

@@ -1,11 +1,10 @@
 import { createHash } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import { filesForPreview } from "../hostFiles/filesForPreview";
-import type { ResourceOutputs } from "../pulumi/lastOutputs";
 import { stashType } from "../pulumi/pluginTypes";
 import { resolved } from "../pulumi/resolved";
 import { attemptSuffix } from "../pulumi/resourceNames";
-import type { StepArgs } from "./stepRunner";
+import type { LastOutputsOf, StepArgs } from "./stepRunner";
 
 export interface Attempt {
     record: pulumi.Stash;
@@ -28,7 +27,7 @@ interface Recorded {
 export function recordAttempt(
     step: string,
     { update, stdin = "", brief = false }: StepArgs,
-    state: Promise<ResourceOutputs>,
+    state: Promise<LastOutputsOf>,
     { parent, dependsOn }: pulumi.CustomResourceOptions,
 ): Attempt {
     const name = step + attemptSuffix;
@@ -38,7 +37,7 @@ export function recordAttempt(
         .apply((all) => createHash("sha256").update(all).digest("base64"));
     // As an Output, the URN would make the record wait for all resources of its parent.
     const urn = resolved(pulumi.createUrn(name, stashType, parent));
-    const former = Promise.all([state, urn]).then(([all, own]): Recorded => all[own]?.outputs?.input ?? {});
+    const former = Promise.all([state, urn]).then(([outputsOf, own]): Recorded => outputsOf(own)?.input ?? {});
     const number = pulumi
         .all([former, digest])
         .apply(([last, now]) => (last.number ?? 0) + (last.digest === now ? 0 : 1));

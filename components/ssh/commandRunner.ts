@@ -1,11 +1,10 @@
 import { remote } from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
-import type { ResourceOutputs } from "../pulumi/lastOutputs";
 import { ProgramWork } from "../pulumi/programWork";
 import { undoSuffix } from "../pulumi/resourceNames";
 import { attemptLine, recordAttempt } from "./attempt";
 import { ScriptDelivery } from "./scriptDelivery";
-import type { StepArgs, StepRunner } from "./stepRunner";
+import type { LastOutputsOf, StepArgs, StepRunner } from "./stepRunner";
 
 /** A Command can fail with "EOF" if it ends before it has read its stdin. */
 const discardStdin = "cat >/dev/null";
@@ -14,7 +13,7 @@ const discardStdin = "cat >/dev/null";
  * Runs steps as `remote.Command`. That saves nothing of a failed command, so companion resources record what is attempted.
  * @param state of the stack before this run; no step is registered if it rejects
  */
-export function commandRunner(state: Promise<ResourceOutputs>): StepRunner {
+export function commandRunner(state: Promise<LastOutputsOf>): StepRunner {
     const delivery = new ScriptDelivery(state, new ProgramWork());
     const runner: StepRunner = (name, step, opts) => {
         const { connection, delete: last, lastStdin, atomic, first } = step;

@@ -57,6 +57,8 @@ export interface HostArgs {
     rebuilds?: pulumi.Output<number>;
     /** The same number. `rebuilds` also waits until the machine is ready for its steps. */
     plannedRebuilds?: pulumi.Output<number>;
+    /** Whether its machine is new or changed. Default: no. */
+    isBooting?: Promise<boolean>;
     /** Gets each step, and holds the first one back. Default: none */
     planned?: PlannedSteps;
     /** Whether previews name the changed files, but do not show their text. Then the state is smaller. Default: no. */
@@ -222,7 +224,10 @@ export class Host extends ReleasedHostMethods {
             delete: command(last, runStep),
             deletesFailed,
             stdin: scripts ? withScripts(scripts, stdin) : stdin,
-            ...(scripts && create && { first: { script: create.split(" ")[0], elevation: this.elevation } }),
+            ...(scripts &&
+                create && {
+                    first: { script: create.split(" ")[0], elevation: this.elevation, isBooting: this.args.isBooting },
+                }),
             ...((last || isRepeatable) && { lastStdin: deleteFiles ? this.stdinOf(deleteFiles) : this.noFiles }),
         });
     }

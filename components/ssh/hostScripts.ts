@@ -55,12 +55,13 @@ export function runStep(step: string): string {
  * Shell commands that install the scripts, stdin's next line. They may be immutable (hosts/lib/core/immutable-scripts.sh). keepalived
  * runs one of them as the user nobody.
  */
-export const installScripts: string = installScriptsAnd();
+export const installScripts: string = installScriptsAnd("rm -f ./*.sha256");
 
-/** @param more commands that run in the folder afterwards, under its lock */
-export function installScriptsAnd(...more: string[]): string {
-    return unpackInto(scriptsFolder, (unpack) =>
-        [`{ chattr -R -i . 2>/dev/null; ${unpack}; }`, "chmod -R a+rX .", ...more].join(" && "),
+/** @param last updates the notes of which archives are installed (storedScripts.ts). It runs in the folder, under its lock */
+export function installScriptsAnd(last: string): string {
+    return unpackInto(
+        scriptsFolder,
+        (unpack) => `{ chattr -R -i . 2>/dev/null; ${unpack}; } && chmod -R a+rX . && ${last}`,
     );
 }
 

@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
+import { commandLine } from "../../config/commandLine";
 import { masked } from "../../config/validation/secrets";
-import type { ResourceOutputs } from "../pulumi/lastOutputs";
 import { revealed } from "../pulumi/markedSecrets";
 import { commandType } from "../pulumi/pluginTypes";
 import type { ProgramWork } from "../pulumi/programWork";
@@ -10,8 +10,9 @@ import { type Connection, isSameLogin } from "./connection";
 import { HostRunner } from "./hostRunner";
 import { loginSeconds } from "./loginFailure";
 import { unknownText } from "./projectFiles";
-import type { FirstStep, StepArgs } from "./stepRunner";
-import { type StoredScripts, withStoredScripts } from "./storedScripts";
+import { CommandFailed } from "./sshClient";
+import type { FirstStep, LastOutputsOf, StepArgs } from "./stepRunner";
+import { type StoredScripts, sendAgain, withStoredScripts } from "./storedScripts";
 import { asRoot } from "./sudo";
 
 /** `--parallel` does not limit these logins, and sshd drops some if more than ten begin at once (MaxStartups). */
@@ -35,7 +36,7 @@ export class ScriptDelivery {
     private logins = 0;
 
     constructor(
-        private readonly state: Promise<ResourceOutputs>,
+        private readonly state: Promise<LastOutputsOf>,
         private readonly work: ProgramWork,
     ) {}
 
@@ -43,45 +44,56 @@ export class ScriptDelivery {
     async stdinOf(step: FirstCommand, whole: string): Promise<pulumi.Input<string>> {
         const stored = withStoredScripts(whole, step.script);
         const urn = await resolved(pulumi.createUrn(step.name, commandType, step.opts.parent));
-        const saved = revealed((await this.state)[urn]?.outputs) as
-            | { stdin: string; connection: Connection }
-            | undefined;
+        const saved = revealed((await this.state)(urn)) as { stdin: string; connection: Connection } | undefined;
         if (saved && (saved.stdin === whole || !step.attempt)) {
             return saved.stdin;
         }
-        if (saved?.stdin === stored.stdin) {
-            if (
-                this.work.mayConnect &&
-                !isSameLogin((await resolved(step.connection)) as Connection, saved.connection)
-            ) {
-                await this.deliver(step, stored); // it may be another machine
+        const to = (await resolved(step.connection)) as Connection | undefined;
+        if (saved?.stdin === stored.stdin && to && isSameLogin(to, saved.connection)) {
+            // A program cannot see --replace. The step usually finds the archive of its last run.
+            if (process.env[sendAgain] && this.work.mayConnect) {
+                await this.deliver(step, to, stored);
             }
             return saved.stdin;
         }
-        if (!this.work.mayConnect) {
+        if (!this.work.mayConnect || !to) {
             // A saved plan must allow both.
             return pulumi.runtime.isDryRun() ? unknownText : stored.stdin;
         }
-        return (await this.deliver(step, stored)) ? stored.stdin : whole;
+        return (await this.hasItsTurn(step)) && (await this.deliver(step, to, stored)) ? stored.stdin : whole;
     }
 
-    /** Tries it once, unless the step is not going to run. Returns whether the host has the archive. */
-    private async deliver(step: FirstCommand, { store }: StoredScripts): Promise<boolean> {
-        if (!(await this.hasItsTurn(step))) {
-            return false;
-        }
-        const to = { ...((await resolved(step.connection)) as Connection), dialErrorLimit: 0 };
+    /**
+     * Returns whether the host has the archive.
+     * @throws RunError if sudo refuses the password. The step would try it again, and hosts lock a user after three attempts
+     */
+    private async deliver(step: FirstCommand, to: Connection, { store }: StoredScripts): Promise<boolean> {
+        const { name, elevation, isBooting, opts } = step;
+        const patient = { ...to, dialErrorLimit: (await isBooting) ? 5 : 0 };
+        let said = "";
+        const read = (text: string): void => {
+            said += text;
+        };
         try {
-            await this.inTurn(() => this.runner.run(to, asRoot(store.command, step.elevation), store.stdin));
+            await this.inTurn(() => this.runner.run(patient, asRoot(store.command, elevation), store.stdin, { read }));
             return true;
         } catch (error) {
-            const words = `The scripts could not be stored on the host before ${step.name}, so the state may have to keep them`;
-            pulumi.log.warn(masked(`${words}: ${(error as Error).message}`), step.opts.parent);
+            const reason = masked((error as Error).message);
+            if (error instanceof CommandFailed && elevation.how === "password" && !said.includes(store.firstLine)) {
+                throw new pulumi.RunError(
+                    `${name} did not run, because sudo has failed on ${to.host}: ${reason}\n  what to do: correct the password for sudo; '${commandLine("check")}' tries it. Then run 'pulumi up' again`,
+                );
+            }
+            const words = `The scripts could not be stored on the host before ${name}, so the state may have to keep them`;
+            pulumi.log.warn(`${words}: ${reason}`, opts.parent);
             return false;
         }
     }
 
-    /** Waits for all that the step waits for. With `--target`, the engine does not save the attempts of other steps. */
+    /**
+     * Waits for all that the step waits for. With `--target`, the engine saves no new attempt of another step. But one that has only
+     * another login needs none, so its host gets the archive anyway.
+     */
     private async hasItsTurn({ attempt, opts }: FirstCommand): Promise<boolean> {
         if (!attempt) {
             return this.work.mayFollow([await resolved(opts.dependsOn ?? [])].flat() as pulumi.Resource[]);

@@ -7,6 +7,8 @@ export interface FirstStep {
     /** The name of the one that it runs. */
     script: string;
     elevation: Elevation;
+    /** Whether its machine is new or changed, and may refuse the first logins. Default: no. */
+    isBooting?: Promise<boolean>;
 }
 
 export interface StepArgs extends HostStepArgs {
@@ -15,6 +17,9 @@ export interface StepArgs extends HostStepArgs {
     /** A runner may send the scripts in another way. Default: the step brings none. */
     first?: FirstStep;
 }
+
+/** Returns the outputs that a resource of the cluster had after the last run, also under a former name of the cluster. */
+export type LastOutputsOf = (urn: string) => Record<string, unknown> | undefined;
 
 /** Registers the resource of a step (docs/runners.md). */
 export type StepRunner = (name: string, args: StepArgs, opts: pulumi.CustomResourceOptions) => HostStep;

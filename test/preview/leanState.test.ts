@@ -1,4 +1,5 @@
 import { strict as assert } from "node:assert";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { StandInCluster } from "../support/engine/standInCluster";
 import { withStateWrites } from "../support/engine/stateWrites";
@@ -20,7 +21,7 @@ describe("the state with 'runner: command'", function () {
         const own = resources.filter(({ urn }) => `${urn}-`.includes(`::lean-${host}-`));
         return JSON.stringify(own).length / 1000;
     };
-    const deliveries = () => cluster.hosts.commands().filter((line) => line.includes("cat >/var/cache/"));
+    const deliveries = () => cluster.hosts.commands().filter((line) => line.includes("/var/cache/"));
 
     async function writesOfGrowth(workers) {
         const { stack } = cluster;
@@ -60,6 +61,15 @@ describe("the state with 'runner: command'", function () {
         assert.equal(hosts.connections(), before);
     });
 
+    it("stays as it is if the user has the scripts sent again", () => {
+        const { stack } = cluster;
+        const before = deliveries().length;
+        stack.variables.KUBEADM_HA_SEND_SCRIPTS = "true";
+        stack.upOrThrow("--expect-no-changes");
+        stack.variables.KUBEADM_HA_SEND_SCRIPTS = undefined;
+        assert.equal(deliveries().length - before, 12, "all hosts but w9");
+    });
+
     it("gets a run with --target, which sends scripts to no other host", () => {
         const { stack } = cluster;
         const config = cluster.config({ runner: "command" }, names("m", 3), names("w", 9));
@@ -77,5 +87,24 @@ describe("the state with 'runner: command'", function () {
             ["127.0.0.29"],
         );
         assert.ok(kilobytesOf("w9") <= 60);
+    });
+
+    it("keeps its steps if the cluster is renamed", async () => {
+        const own = await StandInCluster.start("renamed");
+        const program = (name, opts) => {
+            const args = [name, own.config({ runner: "command" }, ["m1"], []), opts].map((one) => JSON.stringify(one));
+            writeFileSync(join(own.stack.folder, "index.js"), `new (require("kubeadm-ha").KubeadmCluster)(${args});`);
+        };
+        try {
+            program("old", {});
+            own.stack.upOrThrow();
+            program("new", { aliases: [{ name: "old" }] });
+            assert.deepEqual(
+                own.stack.plan().filter(({ type }) => type === "command:remote:Command"),
+                [],
+            );
+        } finally {
+            own.remove();
+        }
     });
 });

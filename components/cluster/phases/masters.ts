@@ -3,6 +3,7 @@ import type { ClusterContext } from "../../nodes/clusterContext";
 import { type JoiningMaster, reversedUpgrade } from "../../nodes/joiningMaster";
 import { allAtOnce, oneAtATime, type Rollout } from "../../nodes/rollout";
 import type { HostStep } from "../../ssh/hostStep";
+import { joinedMasters } from "../previousCluster";
 import type { Run } from "../run";
 
 /** Puts the next version beside the running one, on one master after another. Then `upgrade.before` runs. */
@@ -25,13 +26,14 @@ export function updateMasters(
     after: pulumi.Resource[],
 ): Rollout<JoiningMaster> {
     const masters = staged.map((master) => master);
-    // A master that joins a running cluster stages nothing, so the others need not wait until it is prepared.
+    // A new master stages nothing, so the others need not wait until it is prepared. But check-plan tells from these
+    // dependencies whether the first master is the only one (cli/checkPlan/outage.ts).
     const stages = staged.map(({ config }, stage) =>
         run.afterChecks(({ previous }) =>
-            previous.isInitialized && !previous.joined.has(config.name) ? initialized : stage,
+            joinedMasters(previous).length > 1 && !previous.joined.has(config.name) ? initialized : stage,
         ),
     );
-    const beforeFirst = [...stages, ...gates.behind(staged.all).filter((one) => !staged.all.includes(one as HostStep))];
+    const beforeFirst = [...stages, ...gates.following(staged.all)];
     return oneAtATime(masters, (master, earlier) =>
         master.reconcile(
             initialized,
@@ -45,7 +47,7 @@ export function updateMasters(
 /**
  * One resource stands for the updates of all masters, and for `upgrade.after`. The engine writes the whole state for each resource
  * whose dependencies change, so those of a worker must not name the masters. It orders deletes only by direct dependencies: a
- * worker that leaves may do so after the masters of the same run. Its workloads have moved before (removal.ts).
+ * worker that leaves may do so beside or after the masters of the same run. Its workloads have moved before (removal.ts).
  */
 export function afterAllMasters(
     { cluster, gates, waits }: ClusterContext,

@@ -1,6 +1,6 @@
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { hostScripts, installScripts } from "../../../components/ssh/hostScripts";
@@ -20,7 +20,7 @@ describe("scripts that are stored on a host before its first step", () => {
     const step = ({ stdin }) => execute('read -r c && eval "$c" && cat', moved(stdin));
     const execute = (command, input) => spawnSync("sh", ["-c", command], { input, encoding: "utf8" });
     const installed = (name) => join(root, "usr/local/lib/kubeadm-ha", name);
-    const archive = () => join(root, "var/cache/kubeadm-ha/scripts/prepare");
+    const archives = () => join(root, "var/cache/kubeadm-ha/scripts");
 
     it("are installed by the step, which gets the rest of its stdin, and again if it is replaced", async () => {
         const stored = await storedWith(["step"]);
@@ -39,17 +39,32 @@ describe("scripts that are stored on a host before its first step", () => {
         assert.match(stdin, /^word\nword\n\nd=[0-9a-f]{64}; [^\n]+\n#last\n$/);
     });
 
-    it("may be gone if they are installed, but no other ones will do", async () => {
+    it("outlast those of another stack and a delivery that is cut off, and only five stay", async () => {
+        const own = await storedWith(["step"]);
+        const others = await Promise.all([1, 2, 3, 4, 5].map((count) => storedWith(Array(count).fill("go-back"))));
+        for (const stored of [own, others[0]]) {
+            store(stored);
+            step(stored);
+        }
+        assert.equal(store({ store: { ...own.store, stdin: own.store.stdin.slice(0, 100) } }).status, 1);
+        assert.equal(step(own).stdout, "#last\n");
+        others.forEach(store);
+        assert.equal(readdirSync(archives()).length, 5);
+    });
+
+    it("may be gone while they are installed, but no other ones will do", async () => {
         const [old, next] = [await storedWith(["step"]), await storedWith(["step", "go-back"])];
+        const assertRefuses = (stored) => {
+            const { status, stdout, stderr } = step(stored);
+            assert.deepEqual([status, stdout], [1, ""]);
+            assert.match(stderr, /^This host lacks the scripts of this step\. .* KUBEADM_HA_SEND_SCRIPTS=true/);
+        };
         store(old);
         step(old);
-        rmSync(archive());
+        rmSync(archives(), { recursive: true });
         assert.deepEqual([step(old).stdout, step(old).stderr], ["#last\n", ""]);
-        for (const content of [old.store.stdin, next.store.stdin.slice(0, 100)]) {
-            writeFileSync(archive(), content);
-            const { status, stdout, stderr } = step(next);
-            assert.deepEqual([status, stdout], [1, ""]);
-            assert.match(stderr, /^This host lacks the scripts of kubeadm-ha\. If it was reinstalled, set lost: true/);
-        }
+        assertRefuses(next);
+        step({ stdin: `${installScripts}\n${next.store.stdin}` });
+        assertRefuses(old);
     });
 });
