@@ -29,7 +29,7 @@ describe("planned changes", function () {
             steps: { urn: string; newState?: { dependencies?: string[] } }[];
         };
         const nodeOf = (urn: string) =>
-            /::plan-(\w+)-node$/.exec(urn)?.[1] ?? /::plan-kubeadm-(addons)$/.exec(urn)?.[1];
+            /::plan-(\w+)-node$/.exec(urn)?.[1] ?? /::plan-(?:kubeadm|masters)-(addons|ready)$/.exec(urn)?.[1];
         const after = steps.flatMap(({ urn, newState }) => {
             const earlier = newState?.dependencies?.flatMap((dependency) => nodeOf(dependency) ?? []) ?? [];
             return nodeOf(urn) ? [`${nodeOf(urn)} after ${earlier.sort().join(", ")}`] : [];
@@ -38,11 +38,12 @@ describe("planned changes", function () {
             "addons after m1, m2",
             "m1 after ",
             "m2 after m1",
-            "w1 after addons, m1, m2",
-            "w2 after addons, m1, m2",
-            "w3 after addons, m1, m2, w1",
-            "w4 after addons, m1, m2, w2",
-            "w5 after addons, m1, m2, w3",
+            "ready after m1, m2",
+            "w1 after addons, ready",
+            "w2 after addons, ready",
+            "w3 after addons, ready, w1",
+            "w4 after addons, ready, w2",
+            "w5 after addons, ready, w3",
         ]);
     });
 

@@ -72,6 +72,8 @@ const notOptions =
     /^(type|name|parent|custom|version|dependenciesList|aliasspecs|sourceposition|deletebeforereplacedefined)$|^(accept|supports|uses|plugin)|stacktrace/;
 
 const archive = /H4sI[\w+/=]+/;
+/** A `remote.Command` has only this. The graphs of the plugin pin the choice of scripts. */
+const digestOfArchive = /d=[0-9a-f]{64};/;
 const scriptNames = new Map<string, string>();
 
 /** An edit of a script does not change the graph, but another choice of scripts does. */
@@ -83,7 +85,9 @@ function namesIn(scripts: string) {
 function digestOf(value: unknown) {
     const text = JSON.stringify(value, (key, part) => (key === "digest" ? undefined : part));
     const withoutSalt = text.replaceAll(/U2FsdGVkX1[\w+/=]+/g, "sealed");
-    return shortDigest(withoutSalt.replace(archive, "").replaceAll(projectFolder, "")).slice(0, 6);
+    return shortDigest(
+        withoutSalt.replace(archive, "").replace(digestOfArchive, "").replaceAll(projectFolder, ""),
+    ).slice(0, 6);
 }
 
 const short = (urn) => urn.split("::").pop();
