@@ -3,4 +3,4 @@ const { enableCompileCache } = require("node:module");
 const { join } = require("node:path");
 
 // Node's default is in the temporary folder, which other users can write to. It does nothing if this folder is read-only.
-enableCompileCache?.(process.env.NODE_COMPILE_CACHE ?? join(__dirname, "..", "dist", "cache"));
+enableCompileCache?.(process.env.NODE_COMPILE_CACHE ?? join(__dirname, "..", "node_modules", ".cache", "compiled"));

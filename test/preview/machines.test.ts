@@ -101,8 +101,9 @@ describe("machines in the same program", function () {
         assert.doesNotMatch(before, /leave|release|deleted/);
         change({ allowLossOf: ["w2"] });
         const ran = before + up().ran;
-        assert.match(ran, /16 join.*10 back-ends.*22 leave.*13 leave.*12 leave.*11 leave.*11 reset.*11 deleted/s);
-        assert.match(ran, /14 snapshot.*22 leave/s);
+        assert.match(ran, /16 join.*10 back-ends.*13 leave.*12 leave.*11 leave.*11 reset.*11 deleted/s);
+        assert.match(ran, /14 snapshot.*13 leave/s);
+        assert.match(ran, /14 snapshot.*22 leave.*22 reset.*22 deleted/s);
         assert.doesNotMatch(ran, /found/);
         assert.deepEqual(cluster.stack.plan(), []);
     });
