@@ -15,7 +15,7 @@ import { askPlugin } from "./progress";
 type RunnerName = NonNullable<ClusterPlan["runner"]>;
 
 /** A Command keeps its stdin in the state, and the engine writes the whole state for each operation. */
-const manyHosts = 30;
+const manyHosts = 100;
 
 /** What differs between the two runners (docs/runners.md). */
 export interface Runner {

@@ -82,9 +82,9 @@ describe("runner: command", () => {
 
     it("warns of many hosts, and of an SSH agent that is gone", () => {
         const warnings = (changes, socket?) => commandRunnerWarnings(planCluster(smallCluster(changes)), socket).join();
-        const workers = Array.from({ length: 40 }, (_, index) => host(`w${index}`, 100 + index));
-        assert.equal(warnings({}), "");
-        assert.match(warnings({ workers }), /44 hosts, 'runner: plugin'/);
+        const workers = Array.from({ length: 97 }, (_, index) => host(`w${index}`, 100 + index));
+        assert.equal(warnings({ workers: workers.slice(1) }), "");
+        assert.match(warnings({ workers }), /101 hosts, 'runner: plugin'/);
         assert.match(warnings({}, `${__dirname}/gone`), /Unset SSH_AUTH_SOCK/);
     });
 });
