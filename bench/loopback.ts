@@ -187,6 +187,12 @@ interface StateResource {
     outputs?: Record<string, unknown>;
 }
 
+/** Returns the bytes of a host's resources in the state, without indentation. */
+export function sizeOfHost(stack: TestStack, host: string): number {
+    const resources = JSON.parse(readFileSync(stateFile(stack), "utf8")).checkpoint.latest.resources as StateResource[];
+    return JSON.stringify(resources.filter(({ urn }) => `${urn}-`.includes(`::bench-${host}-`))).length;
+}
+
 /**
  * Returns the sizes in a worker's state. Each row is a resource, with the bytes of its connection, of its stdin, of the
  * rest, and of all.

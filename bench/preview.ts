@@ -17,6 +17,7 @@ import { bytes, median } from "./statistics";
 const large = 1000;
 
 const runnerFor = (workers: number): Runner => (workers < large ? "command" : "plugin");
+const titleOf = (workers: number): string => (workers < large ? `${workers}` : `${workers}, plugin`);
 
 /** Number of workers that are created. Others are copied in the state, which makes no difference to the engine. */
 const made = 20;
@@ -115,7 +116,7 @@ function section(all: Measured[]): Section {
             {
                 titles: ["workers", "CPU, fresh", "bare", "ratio", "CPU, unchanged", "bare", "ratio"],
                 rows: all.map(({ workers, fresh, unchanged }) => [
-                    String(workers),
+                    titleOf(workers),
                     ...columnsOf(fresh.own, fresh.bare, cpuOf),
                     ...columnsOf(unchanged.own, unchanged.bare, cpuOf),
                 ]),
@@ -131,14 +132,14 @@ function section(all: Measured[]): Section {
                 "and addresses. The engine sees no difference.",
             "Memory is the maximum of one process, in the unchanged preview. CPU is the sum of all processes of a " +
                 "run: compare it if the machine was busy with other work.",
-            `From ${large} workers on, the runner is the plugin, and each side runs once.`,
+            `From ${large} workers on, each side runs once.`,
         ],
     };
 }
 
 function timesOf({ workers, counts, fresh, unchanged }: Measured): string[] {
     const columns = ({ own, bare }: Pair) => columnsOf(own, bare, timeOf);
-    return [String(workers), String(counts.resources), ...columns(fresh), ...columns(unchanged)];
+    return [titleOf(workers), String(counts.resources), ...columns(fresh), ...columns(unchanged)];
 }
 
 function memoriesOf({ unchanged: { own, bare } }: Measured): string[] {

@@ -1,6 +1,6 @@
 import { StandInHosts } from "../test/support/engine/standInHosts";
 import { measured } from "./engine";
-import { LoopbackStack, stateOfWorker, stateSize, up, writeStateOnce } from "./loopback";
+import { LoopbackStack, sizeOfHost, stateOfWorker, stateSize, up, writeStateOnce } from "./loopback";
 import type { Say, Section } from "./section";
 import { bytes } from "./statistics";
 
@@ -18,18 +18,24 @@ export async function stateOfWorkers(say: Say): Promise<Section> {
             sizes.push(stateSize(own.stack));
             say(`${workers} workers: ${bytes(sizes[sizes.length - 1])}`);
         }
-        return section((sizes[1] - sizes[0]) / (more - few), stateOfWorker(own.stack, "w1"));
+        return section(
+            (sizes[1] - sizes[0]) / (more - few),
+            sizeOfHost(own.stack, "m2"),
+            stateOfWorker(own.stack, "w1"),
+        );
     } finally {
         own.stack.remove();
         hosts.stop();
     }
 }
 
-function section(perWorker: number, rows: string[][]): Section {
+function section(perWorker: number, perMaster: number, rows: string[][]): Section {
     return {
         title: "State of a worker",
         date: new Date().toISOString(),
-        words: [`Each worker has ${rows.length} resources and ${bytes(perWorker)} of state in the file backend.`],
+        words: [
+            `Each worker has ${rows.length} resources and ${bytes(perWorker)} of state in the file backend. A master has ${bytes(perMaster)}.`,
+        ],
         tables: [{ titles: ["resource", "connection", "stdin", "rest", "total"], rows }],
         pictures: [],
         limits: ["A `remote.Command` keeps each input twice. The state has only the digest of the scripts."],

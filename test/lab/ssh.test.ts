@@ -154,6 +154,21 @@ describe("SSH access", function () {
         assert.deepEqual(last.sort(), counted);
     });
 
+    it("stores the scripts in each of these ways for 'runner: command'", async () => {
+        const stored = waysStack("stored");
+        try {
+            stored.configure({
+                cluster: { ...cluster(ways), runner: "command" },
+                secrets: { sshPrivateKeyPassword: "open sesame", ...passwords(asked) },
+            });
+            assert.doesNotMatch(stored.upOrThrow().output, /could not be stored/);
+            assert.doesNotMatch(stored.export("--show-secrets"), /H4sI/);
+            assert.doesNotMatch(stored.export(), /horse/);
+        } finally {
+            stored.remove();
+        }
+    });
+
     it("shows sudo's error message after a single attempt if sudo refuses", async () => {
         const refused = waysStack("refused");
         const way = (name: string, user: string, host: string) => ({ name, host, ssh: { user } });

@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { commandRunner } from "../../../components/ssh/commandRunner";
 import { Host } from "../../../components/ssh/host";
 import { SshAccess } from "../../../components/ssh/sshAccess";
 import { planCluster } from "../../../config/clusterPlan";
@@ -13,9 +14,10 @@ const config = new pulumi.Config();
 const plan = planCluster(config.requireObject<ClusterConfig>("cluster"));
 const access = new SshAccess(plan, sshSecretsOf(config));
 const given = config.get("given") ?? "";
+const runner = plan.runner === "command" ? commandRunner(Promise.resolve(() => undefined)) : undefined;
 
 for (const { name } of plan.masters) {
-    const host = new Host(name, { cluster: "ways", access });
+    const host = new Host(name, { cluster: "ways", access, runner });
     const files = [
         { path: "/root/probes/way", mode: "0600", content: name },
         { path: `/root/probes/${name}.given`, mode: "0600", content: `\n\\ ${given}\n\n  end` },
