@@ -30,7 +30,8 @@ export function withStoredScripts(stdin: string, step: string): StoredScripts {
     const firstLine = "stores the scripts";
     const store = [
         `echo ${firstLine} && umask 022 && mkdir -p ${archives} && cd ${archives}`,
-        `cat >.${step} && [ "$(sha256sum <.${step})" = "${digest}  -" ] && mv -f .${step} ${step}-${digest}`,
+        'trap "rm -f .$$" EXIT && cat >.$$',
+        `[ "$(sha256sum <.$$)" = "${digest}  -" ] && mv -f .$$ ${step}-${digest}`,
         `ls -t ${step}-* | tail -n +${keptArchives + 1} | xargs rm -f`,
     ];
     return {
