@@ -88,7 +88,9 @@ if has_etcd_member; then
   give_up_way_back
 fi
 # The API server of a master that leaves in the same run may stop just now.
-within 15 run kube --request-timeout=30s delete node "$NODE_NAME" --ignore-not-found || die "the Node could not be deleted"
+run kube --request-timeout=30s delete node "$NODE_NAME" --ignore-not-found \
+  || within 15 run kube --request-timeout=30s delete node "$NODE_NAME" --ignore-not-found \
+  || die "the Node could not be deleted"
 give_up_way_back
 # If the host is not reset afterwards, kubelet would create the Node again at the next boot.
 run systemctl disable --now kubelet || true
