@@ -131,6 +131,7 @@ run_phases() {
 
 case $* in
   'init --config '* | 'join --config '* | 'reset --force'*) run_phases "$1" ;;
+  # Source: `kubeadm join phase --help`. These two are in the recorded phases of join, and run alone as they do there.
   'join phase preflight '* | 'join phase control-plane-prepare all '*) take_turn && run_phase join "$3" ;;
   'config validate '*) ;;
   'config images list '*) reply images ;;
