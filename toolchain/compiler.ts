@@ -8,7 +8,16 @@ import type { Progress } from "./progress";
 export interface CompilerSetup {
     /** Fulfilled when the pieces before this one no longer need the cores. */
     turn?: Promise<unknown>;
+    first?: FirstCompilation;
     progress?: Progress;
+}
+
+/** Until it begins, the cores wait for its modules. So no other piece fetches any before that. */
+export class FirstCompilation {
+    begin: () => void = () => {};
+    readonly begun: Promise<void> = new Promise((resolve) => {
+        this.begin = resolve;
+    });
 }
 
 /**
@@ -17,7 +26,7 @@ export interface CompilerSetup {
  */
 export function createCompiler(
     { go, goOutput, scratch }: Pick<Workshop, "go" | "goOutput" | "scratch">,
-    { turn, progress }: CompilerSetup,
+    { turn, first, progress }: CompilerSetup,
 ): Workshop["compile"] {
     const fetchModules = async ({ prepare, tags, packages, cwd, env }: Compilation): Promise<void> => {
         await prepare?.();
@@ -36,12 +45,13 @@ export function createCompiler(
             env: { GOTMPDIR, ...compilerRuntime(cores, memory), ...env },
         });
     };
-    let fetched: Promise<void> = Promise.resolve();
+    let fetched: Promise<unknown> = Promise.race([turn, first?.begun]);
     let compiled: Promise<void> | undefined;
     return (compilation) => {
         const stage = progress?.plan(compilation.title, compilation.cpuSeconds);
         fetched = fetched.then(() => fetchModules(compilation));
         compiled = Promise.all([fetched, compiled ?? turn]).then(async () => {
+            first?.begin();
             stage?.begin();
             await build(compilation);
             stage?.end();

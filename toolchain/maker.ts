@@ -1,6 +1,7 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { ensureTools } from "./buildTools";
+import { FirstCompilation } from "./compiler";
 import { inWords } from "./duration";
 import { removeFetchedModules } from "./fetchedModules";
 import { type GoCommand, goCommand, goPiece } from "./go";
@@ -32,6 +33,7 @@ interface Run {
     /** Prints a message, unless it was printed before. */
     say: Say;
     progress: Progress;
+    first: FirstCompilation;
     /** Aborted by the first failure. */
     signal: AbortSignal;
     go?: Promise<GoCommand>;
@@ -76,7 +78,8 @@ async function makeTogether(missing: Piece[], all: Piece[], print: Say): Promise
     const progress = new Progress(missing.map(titleOf));
     const line = showProgress(() => progress.line(), print);
     const failed = new AbortController();
-    const run: Run = { all, missing, progress, say: withoutRepeats(line.say), signal: failed.signal };
+    const say = withoutRepeats(line.say);
+    const run: Run = { all, missing, progress, first: new FirstCompilation(), say, signal: failed.signal };
     run.say(`Making ${missing.map(({ name }) => name).join(", ")}`);
     const making = new Map<Piece, Promise<unknown>>();
     const ended = (pieces: Piece[]) => Promise.all(pieces.map((piece) => making.get(piece)));
@@ -188,7 +191,7 @@ async function firstWilling(piece: Piece, run: Run, turn?: Promise<unknown>): Pr
 
 async function makeFrom(source: Source, piece: Piece, run: Run, turn?: Promise<unknown>): Promise<void> {
     const { unfinished, scratch, log } = piecePlaces(piece, run.all);
-    const { all, missing, say, progress, signal } = run;
+    const { all, missing, say, progress, first, signal } = run;
     if (source === piece.sources.at(-1)) {
         ensureTools(
             missing.concat(piece).flatMap((each) => each.buildTools),
@@ -199,6 +202,7 @@ async function makeFrom(source: Source, piece: Piece, run: Run, turn?: Promise<u
         log,
         scratch,
         turn,
+        first,
         progress,
         signal,
         say: (words) => appendFileSync(log, `${words}\n`),

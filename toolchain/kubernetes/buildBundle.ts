@@ -1,5 +1,4 @@
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from "node:fs";
-import { rm } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { goArchitecture } from "../go";
 import { type Source, SourceRefused, type Workshop } from "../piece";
@@ -33,8 +32,9 @@ export function builtBundle(version: BundleVersion): Source {
                 throw new SourceRefused("a bundle can be built only on Linux, for hosts of the same architecture");
             }
             const layer = makeBaseLayer(workshop);
+            const parts = Promise.all(goParts(version).map((part) => buildPart(part, workshop)));
             // After a failure too, the layer's script must have ended before another run may use the scratch folder.
-            const [baseLayer, folders] = await Promise.all([layer, buildParts(version, workshop).finally(() => layer)]);
+            const [baseLayer, folders] = await Promise.all([layer, parts.finally(() => layer)]);
             const program = (name: string) => programIn(folders, name);
             checkImageNames(program("kubeadm"), version);
             copyPrograms(hostPrograms.map(program), join(into, "bin"));
@@ -52,20 +52,6 @@ export function builtBundle(version: BundleVersion): Source {
             await writeSha256Sums(into);
         },
     };
-}
-
-/**
- * Builds all parts and returns their folders. Other pieces share Kubernetes' modules. Those of the other parts are
- * gigabytes that nothing else reads, so they are removed before the largest build needs the room.
- */
-async function buildParts(version: BundleVersion, workshop: Workshop): Promise<string[]> {
-    const [kubernetes, ...others] = goParts(version);
-    const GOMODCACHE = join(workshop.scratch, "go-mod");
-    const built = Promise.all(others.map((part) => buildPart(part, workshop, { GOMODCACHE }))).then(async (folders) => {
-        await rm(GOMODCACHE, { recursive: true, force: true });
-        return folders;
-    });
-    return (await Promise.all([built, buildPart(kubernetes, workshop)])).flat();
 }
 
 function programIn(folders: string[], name: string): string {

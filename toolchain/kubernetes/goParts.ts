@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kubernetesTags } from "../goFlags";
+import { sourceOf } from "../moduleSource";
 import type { Workshop } from "../piece";
 import { type BundleVersion, type EtcdVersion, etcdsOf, nodeSoftware } from "./versions";
 
@@ -78,12 +79,27 @@ function kubernetes({ kubernetes: version, released }: BundleVersion): GoPart {
     };
 }
 
+const corednsModule = "github.com/coredns/coredns";
+
+/** Plugins for other services than Kubernetes. Their SDKs are most of what CoreDNS compiles. */
+const corednsWithout = ["azure", "clouddns", "etcd", "nomad", "route53", "trace"];
+
 function coredns({ coredns: version }: BundleVersion): GoPart {
     return {
         module: `modules/coredns-${version}`,
-        cpuSeconds: 220,
-        wraps: [`github.com/coredns/coredns@v${version}`],
-        packages: ["github.com/coredns/coredns"],
+        cpuSeconds: 40,
+        wraps: [`${corednsModule}@v${version}`],
+        packages: ["."],
+        imports: [corednsModule],
+        renamed: { [`coredns-${version}`]: "coredns" },
+        tags: kubernetesTags,
+        async writeMain(folder, workshop) {
+            const source = await sourceOf(corednsModule, folder, workshop);
+            const plugins = readFileSync(join(source, "core/plugin/zplugin.go"), "utf8").match(/_ "[^"]+"/g) ?? [];
+            const kept = plugins.filter((line) => !corednsWithout.some((name) => line.endsWith(`/${name}"`)));
+            const imports = [...kept, `"${corednsModule}/coremain"`].map((line) => `import ${line}\n`).join("");
+            writeFileSync(join(folder, "main.go"), `package main\n\n${imports}\nfunc main() { coremain.Run() }\n`);
+        },
     };
 }
 
@@ -126,7 +142,7 @@ const flannelWithout = ["ipsec", "tencentvpc", "udp"];
 
 const flannel: GoPart = {
     module: `modules/${flannelFolder}`,
-    cpuSeconds: 130,
+    cpuSeconds: 15,
     wraps: [`${flannelModule}@v${nodeSoftware.flannel}`],
     packages: ["."],
     imports: [
@@ -139,10 +155,10 @@ const flannel: GoPart = {
             .map((path) => `${flannelModule}/pkg/${path}`),
     ],
     renamed: { [flannelFolder]: "flanneld" },
+    tags: kubernetesTags,
     variables: { [`${flannelModule}/pkg/version.Version`]: `v${nodeSoftware.flannel}` },
     async writeMain(folder, workshop) {
-        await workshop.go(["mod", "download", flannelModule], { cwd: folder });
-        const source = await workshop.goOutput(["list", "-m", "-f", "{{.Dir}}", flannelModule], { cwd: folder });
+        const source = await sourceOf(flannelModule, folder, workshop);
         writeFileSync(join(folder, "main.go"), withoutBackends(readFileSync(join(source, "main.go"), "utf8")));
     },
 };
@@ -162,9 +178,10 @@ function withoutBackends(main: string): string {
 
 const criTools: GoPart = {
     module: `modules/cri-tools-${nodeSoftware.criTools}`,
-    cpuSeconds: 60,
+    cpuSeconds: 25,
     wraps: [`sigs.k8s.io/cri-tools@v${nodeSoftware.criTools}`],
     packages: ["sigs.k8s.io/cri-tools/cmd/crictl"],
+    tags: kubernetesTags,
     variables: { "sigs.k8s.io/cri-tools/pkg/version.Version": `v${nodeSoftware.criTools}` },
 };
 

@@ -1,20 +1,23 @@
 import { spawnSync } from "node:child_process";
-import { copyFileSync, existsSync, mkdirSync, readdirSync } from "node:fs";
+import { copyFileSync, cpSync, existsSync, mkdirSync, readdirSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { commandOfTheMachine } from "../commandOnPath";
 import { buildGoProgram } from "../goBuild";
+import { sourceOf } from "../moduleSource";
 import { unpackPublished } from "../officialDownload";
-import { NotInstalled, type Piece, type Source, SourceRefused } from "../piece";
+import { NotInstalled, type Piece, type Source, SourceRefused, type Workshop } from "../piece";
 import { versions } from "../versions";
+import { leaveOutClouds } from "./withoutClouds";
 
 const cli = "pulumi";
 const languageHost = "pulumi-language-nodejs";
+const sdk = "github.com/pulumi/pulumi/sdk/v3";
 
 /** The engine with its CLI, and the language host that runs TypeScript programs; both in the folder bin. */
 export const engine: Piece = {
     name: "pulumi",
     version: versions.engine,
-    recipe: ["goFlags.ts", "pulumi/engine.ts", "pulumi/engine", "pulumi/language-host"],
+    recipe: ["goFlags.ts", "pulumi/engine.ts", "pulumi/engine", "pulumi/language-host", "pulumi/withoutClouds.ts"],
     buildTools: ["go"],
     sources: [onThisMachine(), officialDownload(), builtFromModules()],
 };
@@ -63,26 +66,46 @@ function builtFromModules(): Source {
     return {
         title: "build from Go modules",
         async make(into, workshop) {
-            const program = buildGoProgram(
-                {
-                    module: join(__dirname, "engine"),
-                    package: "github.com/pulumi/pulumi/pkg/v3/cmd/pulumi",
-                    output: join(into, "bin", cli),
-                    variables: { "github.com/pulumi/pulumi/sdk/v3/go/common/version.Version": `v${versions.engine}` },
-                    cpuSeconds: 300,
-                },
-                workshop,
-            );
-            const host = buildGoProgram(
-                {
-                    module: join(__dirname, "language-host"),
-                    package: "github.com/pulumi/pulumi/sdk/v3/nodejs/cmd/pulumi-language-nodejs",
-                    output: join(into, "bin", languageHost),
-                    cpuSeconds: 22,
-                },
-                workshop,
-            );
-            await Promise.all([program, host]);
+            await Promise.all([buildCli(into, workshop), buildLanguageHost(into, workshop)]);
         },
     };
+}
+
+function buildCli(into: string, workshop: Workshop): Promise<void> {
+    const module = copyOf("engine", workshop);
+    return buildGoProgram(
+        {
+            module,
+            package: "github.com/pulumi/pulumi/pkg/v3/cmd/pulumi",
+            output: join(into, "bin", cli),
+            variables: { [`${sdk}/go/common/version.Version`]: `v${versions.engine}` },
+            cpuSeconds: 250,
+            prepare: () => leaveOutClouds(module, workshop),
+        },
+        workshop,
+    );
+}
+
+function buildLanguageHost(into: string, workshop: Workshop): Promise<void> {
+    const module = copyOf("language-host", workshop);
+    return buildGoProgram(
+        {
+            module,
+            package: ".",
+            output: join(into, "bin", languageHost),
+            cpuSeconds: 22,
+            async prepare() {
+                const source = await sourceOf(sdk, module, workshop);
+                cpSync(join(source, "nodejs/cmd", languageHost), module, { recursive: true });
+            },
+        },
+        workshop,
+    );
+}
+
+function copyOf(module: string, { scratch }: Workshop): string {
+    const copy = join(scratch, module);
+    rmSync(copy, { recursive: true, force: true });
+    cpSync(join(__dirname, module), copy, { recursive: true });
+    return copy;
 }

@@ -1,6 +1,7 @@
 import { chmodSync, copyFileSync, cpSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { buildGoProgram } from "../goBuild";
+import { sourceOf } from "../moduleSource";
 import type { Piece, Workshop } from "../piece";
 import { versions } from "../versions";
 import { resourcePlugin } from "./plugin";
@@ -72,8 +73,7 @@ function buildKubernetes(into: string, workshop: Workshop): Promise<void> {
 async function copySchema(module: string, workshop: Workshop): Promise<void> {
     const provider = "github.com/pulumi/pulumi-kubernetes/provider/v4";
     workshop.say("fetches the official provider's module");
-    await workshop.go(["mod", "download", provider], { cwd: module });
-    const source = await workshop.goOutput(["list", "-m", "-f", "{{.Dir}}", provider], { cwd: module });
+    const source = await sourceOf(provider, module, workshop);
     for (const file of ["schema.json", "terraform-mapping.json"]) {
         copyFileSync(join(source, "cmd", "pulumi-resource-kubernetes", file), join(module, file));
         chmodSync(join(module, file), 0o644);

@@ -1,5 +1,6 @@
 import { chmodSync, cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { sourceOf } from "../moduleSource";
 import type { Workshop } from "../piece";
 
 const sdk = "github.com/pulumi/pulumi-kubernetes/sdk/v4";
@@ -10,8 +11,7 @@ const sdk = "github.com/pulumi/pulumi-kubernetes/sdk/v4";
  * references to these resources. So the module in `folder` gets a copy of the SDK that uses one type for all kinds.
  */
 export async function useUntypedKinds(folder: string, workshop: Workshop): Promise<void> {
-    await workshop.go(["mod", "download", sdk], { cwd: folder });
-    const source = await workshop.goOutput(["list", "-m", "-f", "{{.Dir}}", sdk], { cwd: folder });
+    const source = await sourceOf(sdk, folder, workshop);
     const copy = join(folder, "sdk");
     rmSync(copy, { recursive: true, force: true });
     cpSync(source, copy, { recursive: true });

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { buildFlags } from "../../../toolchain/kubernetes/buildPart";
 import { newestVersion } from "../../../toolchain/kubernetes/releases";
+import { nodeSoftware } from "../../../toolchain/kubernetes/versions";
 
 const read = (path: string): string => readFileSync(join(__dirname, "../../../toolchain", path), "utf8");
 
@@ -26,6 +27,15 @@ describe("shared compilation", () => {
         ["pulumi/kubernetes-plugin", "pulumi/engine", exception("not_from_engine")],
         ["pulumi/bridge", "pulumi/engine", exception("not_from_engine")],
         ["command-plugin", "pulumi/kubernetes-plugin"],
+        ...[
+            `coredns-${newestVersion.coredns}`,
+            `cri-tools-${nodeSoftware.criTools}`,
+            `flannel-${nodeSoftware.flannel}`,
+        ].map((name): [string, string, RegExp] => [
+            `kubernetes/modules/${name}`,
+            kubernetes,
+            exception("not_for_bundle"),
+        ]),
     ];
     for (const [follower, leader, except] of pairs) {
         it(`gives ${follower} the dependency versions of ${leader}`, () => {

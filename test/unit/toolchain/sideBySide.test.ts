@@ -13,7 +13,7 @@ import { greeting, temporaryCache, writes } from "./temporaryCache";
 const go = `#!/bin/bash
 case $1 in
   version) echo go version go1.26.8 ;;
-  list) mkdir -p "$GOMODCACHE"; echo >>fetched ;;
+  list) mkdir -p "$GOMODCACHE"; eval "\${ON_FETCH:-}"; echo >>fetched ;;
   build) eval "\${!#}" ;;
 esac
 `;
@@ -64,6 +64,16 @@ describe("making pieces side by side", () => {
             scripted("root", "touch root"),
         );
         assert.equal(readFileSync(join(folder(), "order"), "utf8"), "1\n2\n3\n");
+    });
+
+    it("fetches the modules of the first compilation before those of other pieces", async () => {
+        const fetching = (name: string, ON_FETCH: string): Piece => {
+            const compilation = { title: name, cpuSeconds: 1, cwd: folder(), command: ["build"], packages: ["true"] };
+            const make: Source["make"] = (_into, { compile }) => compile({ ...compilation, env: { ON_FETCH } });
+            return greeting(recipe("a"), { name, buildTools: ["go"], sources: [{ title: "build", make }] });
+        };
+        await make(fetching("engine", "sleep 0.3; echo 1 >>order"), fetching("bundle", "echo 2 >>order"));
+        assert.equal(readFileSync(join(folder(), "order"), "utf8"), "1\n2\n");
     });
 
     it("stops the compiler at the first failure, reports that one, and keeps the modules", async () => {
