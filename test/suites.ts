@@ -100,6 +100,7 @@ const furtherPieces: Record<string, string[]> = {
     newestVersion: [`bundle@${newestRelease.kubernetes}`],
     snapshots: ["versitygw"],
     snapshotsOfExternalEtcd: ["versitygw"],
+    sudoRs: ["lab-rootfs@13", "sudo-rs"],
     update: [previousBundle],
     upgrade: [previousBundle],
     upgradeExternalEtcd: [previousBundle],

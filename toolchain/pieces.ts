@@ -1,5 +1,6 @@
 import { dnfRootfs } from "../lab/dnfRootfs";
 import { labRootfs } from "../lab/rootfs";
+import { sudoRs } from "../lab/sudoRs";
 import { labVmImage } from "../lab/vmImage";
 import { addons } from "./addons";
 import { goPiece } from "./go";
@@ -30,6 +31,7 @@ export const pieces: Piece[] = [
     conformanceSuite,
     labVmImage,
     dnfRootfs,
+    sudoRs,
     versitygw,
     addons,
     ...languages,

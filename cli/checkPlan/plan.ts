@@ -189,7 +189,12 @@ function changesOf(old?: Inputs, next?: Inputs): string[] {
     const [before, after] = [old?.files, next?.files];
     const files = before && after ? Object.keys({ ...before, ...after }) : [];
     const changed = files.filter((path) => before?.[path] !== after?.[path]).map((path) => basename(path));
-    return [...(old && next && old.update !== next.update ? ["command"] : []), ...new Set(changed)];
+    return [...(old && next && stepOf(old) !== stepOf(next) ? ["command"] : []), ...new Set(changed)];
+}
+
+/** The step with its arguments. What comes before it depends on the login. */
+function stepOf({ update }: Inputs): string | undefined {
+    return String(update).split("/step ").at(-1);
 }
 
 function versionIn(state?: { inputs: Inputs }): string | undefined {

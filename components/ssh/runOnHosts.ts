@@ -108,8 +108,12 @@ interface Output {
     stderr: string[];
 }
 
-/** Only sudo's refusals count. After its warnings, it runs the command. */
-const refusalOfSudo = /^sudo: (a password is required|\d+ incorrect password attempts?)$|may not run sudo on /;
+/** Only the refusals of sudo, and then those of sudo-rs. After a warning, both run the command. */
+const refusalsOfSudo = [
+    /^sudo: (a password is required|\d+ incorrect password attempts?)$|may not run sudo on /,
+    /^sudo(-rs)?: (interactive authentication is required|Authentication required but not attempted)$/,
+    /^sudo(-rs)?: (Maximum \d+ incorrect authentication attempts$|I'm sorry )/i,
+];
 
 function failureOf(error: Error, { stdout, stderr }: Output, report?: RegExp): Failure {
     const { message } = error;
@@ -124,9 +128,10 @@ function failureOf(error: Error, { stdout, stderr }: Output, report?: RegExp): F
     const earlier = stderr.filter((line) => line.trim() !== message);
     // A shell that is no shell, such as nologin, uses stdout.
     const greeting = report && !hasBegun && !message.includes(lastWords(stdout)) ? [stdout] : [];
+    const isRefusal = refusalsOfSudo.some((words) => words.test(message));
     return {
         failed: ofStep ? `${ofStep}; ${message}` : withGreeting(message, [...earlier, ...greeting].join("\n")),
-        failedAt: error instanceof CommandFailed && refusalOfSudo.test(message) ? "login" : "command",
+        failedAt: error instanceof CommandFailed && isRefusal ? "login" : "command",
         ...(hasBegun && { partial }),
     };
 }

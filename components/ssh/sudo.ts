@@ -3,16 +3,21 @@ import * as pulumi from "@pulumi/pulumi";
 /** How a step becomes root: it logs in as root, or uses sudo without or with a password. */
 export type Elevation = { how: "root" | "passwordless" } | { how: "password"; password: pulumi.Input<string> };
 
+/** How the commands of all versions begin that need a password. */
+const readsPassword = "IFS= read -r p; ";
+
 /**
  * Runs a command with sudo. Stdin begins with the password on two lines, then an empty line:
  * 1. The first line is for `sudo --validate` alone, so that a wrong password is one failed attempt and not three.
  * 2. The second line is for the command's own sudo. If that does not ask (NOPASSWD), the line is still there. So
- *    everything up to the empty line is skipped.
+ *    everything up to the empty line is skipped. That includes a line of zeros: sudo-rs 0.2.5 reads 8 KiB ahead.
  * With -k, sudo ignores earlier logins and remembers none. No process shows the password: printf is a shell builtin.
+ * Because of cat, the client must close stdin.
  */
 const withPassword = [
-    'IFS= read -r p; printf "%s\\n" "$p" | sudo -k -S -p "" -v',
-    'exec sudo -k -S -p "" sh -c "while read -r l && [ \\"\\$l\\" ]; do :; done; exec \\"\\$0\\" \\"\\$@\\"" "$0" "$@"',
+    `${readsPassword}printf "%s\\n" "$p" | sudo -k -S -p "" -v`,
+    "IFS= read -r p",
+    '{ printf "%s\\n%09000d\\n" "$p" 0; cat; } | sudo -k -S -p "" sh -c "while read -r l && [ \\"\\$l\\" ]; do :; done; exec \\"\\$0\\" \\"\\$@\\"" "$0" "$@"',
 ].join(" && ");
 
 /** Makes a command run as root. */
@@ -32,7 +37,7 @@ export function elevationOf(command: string, stdin: string): Elevation {
     if (command.startsWith(asRoot("", { how: "passwordless" }))) {
         return { how: "passwordless" };
     }
-    const asked = command.startsWith(asRoot("", { how: "password", password: "" }));
+    const asked = command.startsWith(`sh -c '${readsPassword}`);
     return asked ? { how: "password", password: stdin.split("\n", 1)[0] } : { how: "root" };
 }
 

@@ -170,6 +170,14 @@ describe("a host in trouble, at a real sshd", () => {
                 /answers with an error: sudo: unable/,
             );
             assert.match((await withSudo("sudo: a password is required")).words, /allows no login: sudo: a password/);
+            // Recorded from sudo-rs 0.2.5 and 0.2.15.
+            for (const words of [
+                "sudo-rs: interactive authentication is required",
+                "sudo-rs: Maximum 3 incorrect authentication attempts",
+                "sudo: Authentication required but not attempted",
+            ]) {
+                assert.match((await withSudo(words)).words, /allows no login: sudo/);
+            }
         });
 
         it("if a step fails", async () => {

@@ -164,6 +164,16 @@ describe("check-plan's description", () => {
             assert.doesNotMatch(wordsOf([step("update", ...ofMaster("prod-m1", "node"))]), outage);
         });
 
+        it(`does not take another way to become root for new settings, with ${type}`, () => {
+            const [urn, state] = ofMaster("prod-m1", "node");
+            const planOf = (before: string, after: string): string => {
+                const [oldState, newState] = [before, after].map((update) => ({ ...state, inputs: { update } }));
+                return wordsOf([{ op: "update", urn, oldState, newState }]);
+            };
+            assert.doesNotMatch(planOf("/lib/step maintain a", "sudo -n /lib/step maintain a"), /gets new settings/);
+            assert.match(planOf("/lib/step maintain a", "sudo -n /lib/step maintain b"), /gets new settings/);
+        });
+
         it(`does not take a login key that CI lacks for a change of the hosts, with ${type}`, () => {
             const steps = ["hold", "host", "node"].map((kind) => step("update", ...ofMaster("prod-m1", kind)));
             const lacks = { ...step("update", cluster()), newState: { inputs: { missingLogin: "unknown" } } };

@@ -40,6 +40,11 @@ describe("sudo", () => {
         }
     });
 
+    it("is detected from the command that version 0.4.0 has stored", () => {
+        const command = `sh -c 'IFS= read -r p; printf "%s\\n" "$p" | sudo -k -S -p "" -v && exec sudo -k -S' step leave`;
+        assert.deepEqual(elevationOf(command, "right horse\nright horse\n\n"), withPassword);
+    });
+
     /**
      * Replaces sudo, which not every machine has, with a script that records its input. test/lab uses the real sudo.
      */
@@ -47,10 +52,8 @@ describe("sudo", () => {
         const folder = mkdtempSync(join(tmpdir(), "sudo-test-"));
         after(() => rmSync(folder, { recursive: true }));
 
-        function run(asks: boolean, password: string) {
-            const check = asks
-                ? `IFS= read -r answer; [ "$answer" = 'right  horse\\' ] || { echo refused >&2; exit 1; }`
-                : ":";
+        function run(asks: boolean, password: string, read = "IFS= read -r answer") {
+            const check = asks ? `${read}; [ "$answer" = 'right  horse\\' ] || { echo refused >&2; exit 1; }` : ":";
             const options = "while :; do case $1 in -p) shift 2 ;; -[kS]) shift ;; *) break ;; esac; done";
             writeFileSync(
                 join(folder, "sudo"),
@@ -77,6 +80,16 @@ describe("sudo", () => {
                 assert.deepEqual(outcome, { status: 0, stdout: "archive\n\n#file\n", stderr: "", tries: 2 });
             });
         }
+
+        // Source: sudo-rs 0.2.5, which test/cluster/sudoRs.test.ts runs. Rust's buffer for stdin has 8 KiB.
+        it("passes stdin unchanged to the step if sudo reads ahead", () => {
+            const outcome = run(
+                true,
+                "right  horse\\",
+                "answer=$(sleep 0.1; dd bs=8192 count=1 status=none | sed -n 1p)",
+            );
+            assert.deepEqual(outcome, { status: 0, stdout: "archive\n\n#file\n", stderr: "", tries: 2 });
+        });
 
         it("tries a wrong password only once", () => {
             assert.deepEqual(run(true, "wrong"), { status: 1, stdout: "", stderr: "refused\n", tries: 1 });
