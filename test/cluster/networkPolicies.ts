@@ -80,7 +80,7 @@ export function networkPolicies(suite: Mocha.Suite, addon: AddonInLab): void {
             assert.ok(existsSync(join(given, addon.source)), `CNI_FOLDER, ${given}, has no file ${addon.source}`);
         } else {
             await pullInto(folder, addon.images).catch(({ message }: Error) =>
-                assert.fail(`${message}\nWithout access to the registry, set CNI_FOLDER: see docs/network.md`),
+                assert.fail(`${message}\nWithout access to the registry, set CNI_FOLDER: see CONTRIBUTING.md`),
             );
         }
         cluster = new LabCluster(addon.cni);
