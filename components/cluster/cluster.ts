@@ -22,7 +22,7 @@ import { clusterType } from "../pulumi/clusterTypes";
 import { keepSecretsOutOfDebugLog } from "../pulumi/debugLog";
 import { failWithAnyResource } from "../pulumi/failedResources";
 import { followRename } from "../pulumi/followRename";
-import { hideFields } from "../pulumi/hideFields";
+import { hideField, hideFields } from "../pulumi/hideFields";
 import { allowLateHandlers } from "../pulumi/lateRejections";
 import { isMocked, withMockOutputs } from "../pulumi/mocks";
 import { deleteNothingAfterError } from "../pulumi/noDeletesAfterError";
@@ -239,6 +239,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         this.loadBalancers = keyedByName(balancers.all);
         this.externalEtcd = etcd;
         this.addons = parts.addons;
+        hideField(this, "addons");
         [firstMaster, ...masters, ...workers, ...paused, ...balancers.all, ...(etcd ? [etcd] : [])].forEach(hideFields);
 
         const accepted = acceptedRecord(run, parts);

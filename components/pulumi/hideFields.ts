@@ -6,6 +6,11 @@ import type * as pulumi from "@pulumi/pulumi";
  */
 export function hideFields(component: pulumi.ComponentResource): void {
     for (const field of Object.keys(component).filter((name) => name !== "urn" && !name.startsWith("__"))) {
-        Object.defineProperty(component, field, { enumerable: false });
+        hideField(component, field);
     }
+}
+
+/** The field need not exist yet. */
+export function hideField(resource: pulumi.Resource, field: string): void {
+    Object.defineProperty(resource, field, { enumerable: false, writable: true, configurable: true });
 }

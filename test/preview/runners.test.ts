@@ -37,7 +37,7 @@ for (const runner of ["command", "plugin"]) {
                 writeFileSync(file("Pulumi.yaml"), project.replace(/^plugins:[\s\S]*/m, ""));
             }
             const program = readFileSync(file("index.ts"), "utf8");
-            writeFileSync(file("index.ts"), program.replace(/^ +next,$/m, "next, workers: cluster.workers,"));
+            writeFileSync(file("index.ts"), program.replace(/^ +next,$/m, "next, cluster,"));
         });
         after(() => cluster?.remove());
 
@@ -109,7 +109,7 @@ for (const runner of ["command", "plugin"]) {
             assert.doesNotMatch(JSON.stringify(ran), /leave|reset|remove/);
         });
 
-        it("shows no secret, also if the program exports a node", () => {
+        it("shows no secret, also if the program exports the cluster", () => {
             assert.match(cluster.stack.stateFile(), /"workers":\s*\{\s*"w1"/);
             // The engine copies the stack file's settings into our provider's inputs, and this password is plain there.
             const state = cluster.stack.stateFile().replaceAll(`\\"password\\":\\"${password}`, "");
