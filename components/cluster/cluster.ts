@@ -22,7 +22,7 @@ import { clusterType } from "../pulumi/clusterTypes";
 import { keepSecretsOutOfDebugLog } from "../pulumi/debugLog";
 import { failWithAnyResource } from "../pulumi/failedResources";
 import { followRename } from "../pulumi/followRename";
-import { hideField, hideFields } from "../pulumi/hideFields";
+import { hideField, hideFields, hideParent } from "../pulumi/hideFields";
 import { allowLateHandlers } from "../pulumi/lateRejections";
 import { isMocked, withMockOutputs } from "../pulumi/mocks";
 import { deleteNothingAfterError } from "../pulumi/noDeletesAfterError";
@@ -276,7 +276,7 @@ function withTransformations(
     resources: pulumi.Resource[],
     recovery?: Recovery,
 ): pulumi.ComponentResourceOptions {
-    const transformations = [...(opts?.transformations ?? []), followRename, collectInto(resources)];
+    const transformations = [...(opts?.transformations ?? []), followRename, hideParent, collectInto(resources)];
     if (recovery) {
         transformations.push(recovery.takeOverAddons);
     }

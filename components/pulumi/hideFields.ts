@@ -14,3 +14,12 @@ export function hideFields(component: pulumi.ComponentResource): void {
 export function hideField(resource: pulumi.Resource, field: string): void {
     Object.defineProperty(resource, field, { enumerable: false, writable: true, configurable: true });
 }
+
+/**
+ * If an Output has resources, as for `dependsOn`, the SDK searches their enumerable fields for unknown values. From a step's parent,
+ * it would go through all hosts, for each step.
+ */
+export const hideParent: pulumi.ResourceTransformation = ({ resource }) => {
+    hideField(resource, "__parentResource");
+    return undefined;
+};
