@@ -240,7 +240,8 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         this.externalEtcd = etcd;
         this.addons = parts.addons;
         hideField(this, "addons");
-        [firstMaster, ...masters, ...workers, ...paused, ...balancers.all, ...(etcd ? [etcd] : [])].forEach(hideFields);
+        const ofEtcd = etcd ? [etcd, ...etcd.members] : [];
+        [firstMaster, ...masters, ...workers, ...paused, ...balancers.all, ...ofEtcd].forEach(hideFields);
 
         const accepted = acceptedRecord(run, parts);
         this.endpoint = plan.endpoint;

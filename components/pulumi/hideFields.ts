@@ -11,8 +11,8 @@ export function hideFields(component: pulumi.ComponentResource): void {
 }
 
 /** The field need not exist yet. */
-export function hideField(resource: pulumi.Resource, field: string): void {
-    Object.defineProperty(resource, field, { enumerable: false, writable: true, configurable: true });
+export function hideField(owner: object, field: string): void {
+    Object.defineProperty(owner, field, { enumerable: false, writable: true, configurable: true });
 }
 
 /**

@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type DeliveredFile, listFile, stepInput } from "../hostFiles/delivery";
+import { hideField } from "../pulumi/hideFields";
 import { secretIfAny, withSecretsMarked } from "../pulumi/keepSecret";
 import { holdResource, resourceName, stepResource } from "../pulumi/resourceNames";
 import { type HostStepName, hostSteps, type StepName, steps } from "../pulumi/steps";
@@ -84,6 +85,9 @@ export class Host extends ReleasedHostMethods {
         this.runner = args.runner ?? pluginRunner;
         this.elevation = args.access.elevation(name);
         this.noFiles = this.stdinOf([]);
+        // A program may export a node's `host`, and these have passwords.
+        hideField(this, "args");
+        hideField(this, "elevation");
     }
 
     /** Registers the resource of a step, and its hold if it has a delete. */
