@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { commandLine } from "../../config/commandLine";
 import { masked } from "../../config/validation/secrets";
+import { throwWithFixedMessage } from "../pulumi/fixedMessage";
 import { revealed } from "../pulumi/markedSecrets";
 import { commandType } from "../pulumi/pluginTypes";
 import type { ProgramWork } from "../pulumi/programWork";
@@ -80,9 +81,8 @@ export class ScriptDelivery {
         } catch (error) {
             const reason = masked((error as Error).message);
             if (error instanceof CommandFailed && elevation.how === "password" && !said.includes(store.firstLine)) {
-                throw new pulumi.RunError(
-                    `${name} did not run, because sudo has failed on ${to.host}: ${reason}\n  what to do: correct the password for sudo; '${commandLine("check")}' tries it. Then run 'pulumi up' again`,
-                );
+                const refusal = `${name} did not run, because sudo has failed on ${to.host}: ${reason}\n  what to do: correct the password for sudo; '${commandLine("check")}' tries it. Then run 'pulumi up' again`;
+                throwWithFixedMessage(new pulumi.RunError(refusal));
             }
             const words = `The scripts could not be stored on the host before ${name}, so the state may have to keep them`;
             pulumi.log.warn(`${words}: ${reason}`, opts.parent);

@@ -76,7 +76,9 @@ describe("the delivery of the scripts", () => {
             };
             return deliveryAfter().stdinOf(withPassword, whole);
         };
-        await assert.rejects(failAfter(""), /c-m1-host did not run, because sudo has failed on m1: no\n {2}what to do/);
+        const error = await failAfter("").catch((thrown) => thrown);
+        error.message = `error serializing property "stdin": ${error.message}`; // as the SDK does
+        assert.match(error.message, /^c-m1-host did not run, because sudo has failed on m1: no\n {2}what to do/);
         assert.equal(await failAfter(`${stored.store.firstLine}\n`), whole);
     });
 });
