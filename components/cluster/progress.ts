@@ -43,15 +43,15 @@ export function reportProgress(
         return [...counts, ...(paused > 0 ? [`${paused} paused`] : []), ...notReached].join(", ");
     };
     let last = "";
-    const timer = setInterval(async () => {
-        // At the end of a run, the plugin no longer answers.
-        const silent = await unreached().catch((): string[] => []);
+    const show = (silent: string[]): void => {
         const now = inWords(silent.filter((step) => step.startsWith(`${name}-`)));
         if (now !== last) {
             pulumi.log.info(now, cluster, undefined, true);
             last = now;
         }
-    }, secondsBetween * 1000);
+    };
+    // At the end of a run, the plugin no longer answers.
+    const timer = setInterval(async () => show(await unreached().catch((): string[] => [])), secondsBetween * 1000);
     timer.unref();
     const hostsEnded = roles.flatMap((one) =>
         one.hosts.map(async (steps) => {
@@ -60,7 +60,12 @@ export function reportProgress(
             one.ended = Number(await all) + one.ended;
         }),
     );
-    void Promise.allSettled(hostsEnded).then(() => clearInterval(timer));
+    void Promise.allSettled(hostsEnded).then(() => {
+        clearInterval(timer);
+        if (last && roles.every(({ hosts, ended }) => ended === hosts.length)) {
+            show([]);
+        }
+    });
 }
 
 export async function askPlugin(): Promise<string[]> {

@@ -64,6 +64,7 @@ describe("progress of a run", () => {
         assert.deepEqual(said, [
             "masters 2 of 3, workers 0 of 20 (12 prepared), 1 paused, not reached: prod-w3, prod-w4, prod-w5, prod-w6, prod-w7 and 2 more",
             "masters 3 of 3, workers 3 of 20, 1 paused",
+            "masters 3 of 3, workers 20 of 20, 1 paused",
         ]);
     });
 });
