@@ -74,15 +74,23 @@ function refusedPods(part: WorkloadAnswer["part"], answer: HostAnswer): Finding[
 /** One problem for each node. */
 function podsWithoutNetwork({ sandboxes = [] }: HostAnswer, now: number): NetworkProblem[] {
     const newestFirst = [...sandboxes].sort((one, other) => other.created.localeCompare(one.created));
-    return [...new Map(newestFirst.map((pod) => [pod.node, pod])).values()].map(({ name, node, created, message }) => ({
-        node,
-        level: now - Date.parse(created) < startTime ? "yellow" : "red",
-        words: `its pod ${name} cannot get a network: ${message}`,
-        // Source: containernetworking/plugins, bridge.go (ensureAddr)
-        advice: message.includes("already has an IP address different from")
-            ? `run '${commandLine("repair", node)}'`
-            : `move files of other network add-ons out of /etc/cni/net.d on this host, or delete the pod of its add-on, which starts it again: 'kubectl get pods --all-namespaces --field-selector spec.nodeName=${node}' lists it`,
-    }));
+    return [...new Map(newestFirst.map((pod) => [pod.node, pod])).values()].map(({ name, node, created, message }) => {
+        const isNew = now - Date.parse(created) < startTime;
+        return {
+            node,
+            level: isNew ? "yellow" : "red",
+            words: `its pod ${name} cannot get a network: ${message}`,
+            // A node is Ready before flannel has started and written this file.
+            advice: isNew && message.includes("subnet.env") ? inAMinute : adviceOnSandbox(node, message),
+        };
+    });
+}
+
+function adviceOnSandbox(node: string, message: string): string {
+    // Source: containernetworking/plugins, bridge.go (ensureAddr)
+    return message.includes("already has an IP address different from")
+        ? `run '${commandLine("repair", node)}'`
+        : `move files of other network add-ons out of /etc/cni/net.d on this host, or delete the pod of its add-on, which starts it again: 'kubectl get pods --all-namespaces --field-selector spec.nodeName=${node}' lists it`;
 }
 
 /** A former add-on may be left with a selector that no node has. */

@@ -172,6 +172,16 @@ describe("status of the pod network", () => {
         });
     }
 
+    it("advises to wait if a new pod has come before flannel's first start", () => {
+        const advice = (created: string, message: string) => {
+            const status = examined([flannel(), proxy(), dns(), `sandbox a/p w1 ${created} ${message}`]);
+            return inOrder(problemsOf(status, now))[0].advice ?? "";
+        };
+        assert.match(advice(just, "/run/flannel/subnet.env"), /again in a minute/);
+        assert.match(advice(long, "/run/flannel/subnet.env"), /delete the pod of its add-on/);
+        assert.match(advice(just, "calico"), /move files of other network add-ons/);
+    });
+
     it("is yellow for a node whose taint evicts flannel", () => {
         const lines = [
             "node m1 v1    Ready",
