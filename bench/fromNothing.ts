@@ -11,7 +11,7 @@ export async function fromNothing(): Promise<Section> {
         title: "First start",
         date: new Date().toISOString(),
         words: [
-            "Time that `npm start` needs with an empty cache before it starts the hosts, on a machine that " +
+            "Time that `npm start` needs with an empty cache for each of its tools, on a machine that " +
                 "reaches only package registries. The cache recorded these times when it was filled. With a full " +
                 "cache, this step takes almost no time.",
         ],
