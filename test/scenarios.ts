@@ -96,6 +96,7 @@ export const scenarios: Record<string, string> = {
     hosts: "Hosts with different networks, shells and SSH settings, a proxy, and Debian 13",
     virtualMachine:
         "A worker with its own kernel, cgroup v2, AppArmor and swap: join, reboot, power cut, leave. A lab host inside it",
+    virtualMaster: "The only master on such a machine: create, change the API server, take a snapshot, reboot",
     sudoRs: "Create and destroy with sudo-rs 0.2.5, with and without a password",
     packages: "Packages from apt repositories, and from a bundle over HTTP",
     install:

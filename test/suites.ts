@@ -106,6 +106,7 @@ const furtherPieces: Record<string, string[]> = {
     upgradeExternalEtcd: [previousBundle],
     upgradeTakenBack: [previousBundle],
     virtualMachine: ["lab-vm"],
+    virtualMaster: ["lab-vm"],
 };
 
 /** The stages of each test command. */

@@ -23,7 +23,7 @@ kernel_options=(
 # what QEMU has written outlasts QEMU.
 start_qemu() {
   setpriv --pdeathsig KILL qemu-system-x86_64 -nodefaults -no-user-config -display none -no-reboot \
-    -accel tcg -machine q35,sata=off,smbus=off -cpu qemu64,-svm -smp 1 -m 3G \
+    -accel tcg -machine q35,sata=off,smbus=off -cpu qemu64,-svm -smp 2 -m 4G \
     -kernel "$(echo "$folder"/rootfs/boot/vmlinuz-*)" -initrd "$folder/rootfs/boot/lab-initrd" -append "${kernel_options[*]}" \
     -drive "file=$folder/disk.img,format=raw,if=virtio,cache=unsafe" \
     -drive "file=$folder/shelf.img,format=raw,if=virtio,readonly=on" \

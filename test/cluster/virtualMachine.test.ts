@@ -1,7 +1,6 @@
 import { strict as assert } from "node:assert";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import type { ClusterConfig } from "../../config/schema/cluster";
 import { contentOf } from "../../lab/contentOf";
 import { run } from "../../lab/run";
@@ -9,6 +8,13 @@ import { projectFolder } from "../../toolchain/projectState";
 import { labCommandOnHost, shelveCheckout, sshOnHost } from "../support/lab/checkoutOnShelf";
 import { hello } from "../support/lab/helloWorkload";
 import { LabCluster } from "../support/lab/labCluster";
+import {
+    conntrackOfMachine,
+    eventually,
+    ownWorkarounds,
+    restrictOomScores,
+    withoutWorkarounds,
+} from "../support/lab/virtualMachine";
 
 /** The worker w1 is an emulated machine with Debian's kernel. The master shares this machine's kernel. */
 describe("a worker with its own kernel @long", function () {
@@ -22,9 +28,7 @@ describe("a worker with its own kernel @long", function () {
         cluster = new LabCluster("vm");
         await cluster.lab.up(["lb", "m1"]);
         await shelveCheckout(cluster.lab);
-        await cluster.lab.ssh("m1", "mkdir -p /etc/containerd/conf.d && cat >/etc/containerd/conf.d/lab.toml", {
-            stdin: 'version = 3\n[plugins."io.containerd.cri.v1.runtime"]\nrestrict_oom_score_adj = true\n',
-        });
+        await restrictOomScores(cluster, "m1");
     });
     after(() => cluster?.remove());
 
@@ -143,17 +147,11 @@ describe("a worker with its own kernel @long", function () {
 
     /** The master gets the lab's workarounds as settings of its own. */
     function declare(workers: string[], changes: Partial<ClusterConfig> = {}): void {
-        const { kubeadm, containerd: _, masters, ...config } = cluster.config(["m1"], workers);
-        const ofMaster = {
-            nodeRegistration: { ignorePreflightErrors: kubeadm?.ignorePreflightErrors },
-            patches: { "kubeletconfiguration+merge.yaml": JSON.stringify(kubeadm?.kubeletConfiguration) },
-        };
+        const { masters, ...config } = cluster.config(["m1"], workers);
         const settings: ClusterConfig = {
             ...config,
-            swap: "disable",
-            masters: masters.map((master) => ({ ...master, kubeadm: ofMaster })),
-            // The master may not change this limit. kube-proxy finds it right there, and sets it on the worker.
-            kubeadm: { kubeProxyConfiguration: { conntrack: { maxPerCore: 1, min: conntrackOfMachine() } } },
+            ...withoutWorkarounds(),
+            masters: masters.map((master) => ({ ...master, kubeadm: ownWorkarounds(cluster) })),
             ...changes,
         };
         cluster.stack.configure({ cluster: settings });
@@ -198,27 +196,10 @@ describe("a worker with its own kernel @long", function () {
     const bootId = (): Promise<string> => onVm("cat /proc/sys/kernel/random/boot_id");
 });
 
-function conntrackOfMachine(): number {
-    return Number(readFileSync("/proc/sys/net/netfilter/nf_conntrack_max", "utf8"));
-}
-
 function runs(qemu: number): boolean {
     return contentOf(`/proc/${qemu}/cmdline`).startsWith("qemu-system");
 }
 
 function parentOf(pid: number): number {
     return Number(/^PPid:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1]);
-}
-
-/** Repeats the check until it passes. After ten minutes, throws its error. */
-async function eventually<T>(check: () => Promise<T>): Promise<T> {
-    for (const end = Date.now() + 600_000; ; await sleep(2000)) {
-        try {
-            return await check();
-        } catch (error) {
-            if (Date.now() > end) {
-                throw error;
-            }
-        }
-    }
 }
