@@ -36,7 +36,7 @@ namespaces_to_write() {
 write_again() {
   local place=(--namespace "$2")
   if [ "$2" = - ]; then place=(); fi
-  kube "${place[@]}" get "$1" --output json | run kube "${place[@]}" replace --filename - || true # others may change objects meanwhile
+  kube "${place[@]}" get "$1" --output json | run kube "${place[@]}" replace --validate=false --filename - || true # others may change objects meanwhile
 }
 
 encrypt() {

@@ -47,6 +47,7 @@ administrators=$(kube --request-timeout=30s get clusterrolebinding kubeadm-ha:ad
   || die "the current administrators cannot be read"
 refuse_former_administrator
 require_node_restriction
-run kube --request-timeout=30s apply --filename "$rules" || die "the cluster's access rules could not be written"
+# To validate a List, kubectl fetches the schema of the whole API, which a slow API server does not build in time.
+run kube --request-timeout=30s apply --validate=false --filename "$rules" || die "the cluster's access rules could not be written"
 change_endpoint_of_cluster
 say "the rules for administrators and nodes are in place"

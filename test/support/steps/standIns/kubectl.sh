@@ -1,10 +1,11 @@
-words=() kubeconfig='' server='' output='' selector='' file='' ignores_missing=no
+words=() kubeconfig='' server='' output='' selector='' file='' ignores_missing=no validates=yes
 while [ $# -gt 0 ]; do
   case $1 in
     --kubeconfig | --server | --output | --selector) printf -v "${1#--}" %s "$2" && shift ;;
     --filename) file=$2 && shift ;;
     --namespace | --tls-server-name) shift ;;
     --ignore-not-found) ignores_missing=yes ;;
+    --validate=false) validates=no ;;
     --request-timeout=*) ;;
     --) break ;;
     *) words+=("$1") ;;
@@ -80,6 +81,11 @@ if [[ ${words[*]} == 'config view'* && $output =~ ([a-z-]+)\}$ ]]; then
   exit
 fi
 { kubeconfig_field server && api_serves "${server:-$value}"; } || reply api-refused
+# Source: the error on the emulated master of virtualMaster.test.ts
+if [[ $validates == yes && -f $file ]] && grep -qE 'kind"?: ?"?List' "$file"; then
+  echo "error: error validating \"$file\": error validating data: Get \"$value/openapi/v2?timeout=30s\": context deadline exceeded" >&2
+  exit 1
+fi
 
 case "${words[*]}" in
   'get --raw /readyz') reply api-ready ;;
