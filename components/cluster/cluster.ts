@@ -240,8 +240,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         this.externalEtcd = etcd;
         this.addons = parts.addons;
         hideField(this, "addons");
-        const ofEtcd = etcd ? [etcd, ...etcd.members] : [];
-        [firstMaster, ...masters, ...workers, ...paused, ...balancers.all, ...ofEtcd].forEach(hideFields);
+        [firstMaster, ...parts.hosts, ...paused, ...(etcd ? [etcd] : [])].forEach(hideFields);
 
         const accepted = acceptedRecord(run, parts);
         this.endpoint = plan.endpoint;
