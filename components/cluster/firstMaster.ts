@@ -114,7 +114,8 @@ function initializing(
     pki: Pki,
     encryption?: pulumi.Output<string>,
 ): pulumi.Output<DeliveredFile[]> {
-    const init = { path: "/run/kubeadm-ha/init.yaml", mode: "0600", content: initConfiguration(plan, on.config) };
+    const content = initConfiguration(withTimeToStart(plan), on.config);
+    const init = { path: "/run/kubeadm-ha/init.yaml", mode: "0600", content };
     return pulumi
         .all([
             pki.masterFiles,
@@ -124,6 +125,16 @@ function initializing(
             encryptionFiles(encryption, encryptionFile),
         ])
         .apply((files) => [...files.flat(), init, ...coreDnsPatch(plan)]);
+}
+
+/**
+ * kubeadm gives the control plane four minutes to start. But it first calls the API, and gives up on that after one.
+ * Source: EnsureAdminClusterRoleBinding in cmd/kubeadm/app/phases/kubeconfig/kubeconfig.go
+ */
+function withTimeToStart(plan: ClusterPlan): ClusterPlan {
+    const { timeouts = {}, ...others } = plan.kubeadm.initConfiguration;
+    const init = { ...others, timeouts: { ...timeouts, kubernetesAPICall: timeouts.kubernetesAPICall ?? "4m" } };
+    return { ...plan, kubeadm: { ...plan.kubeadm, initConfiguration: init } };
 }
 
 function adopting(plan: ClusterPlan, pki: Pki): pulumi.Output<DeliveredFile[]> {

@@ -255,7 +255,9 @@ export const kubeadm = z.strictObject({
     clusterConfiguration: clusterConfiguration.default({}).describe("ClusterConfiguration (v1beta4)."),
     initConfiguration: initConfiguration
         .default({})
-        .describe("InitConfiguration: `skipPhases` and `timeouts` of `kubeadm init`."),
+        .describe(
+            "InitConfiguration: `skipPhases` and `timeouts` of `kubeadm init`. `kubernetesAPICall` defaults to `4m`.",
+        ),
     joinConfiguration: joinConfiguration
         .default({})
         .describe("JoinConfiguration: `skipPhases` and `timeouts` of every `kubeadm join`."),
