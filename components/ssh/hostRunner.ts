@@ -1,4 +1,4 @@
-import { setMaxListeners } from "node:events";
+import { EventEmitter, setMaxListeners } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Client } from "ssh2";
 import type { FailedAt } from "./failure";
@@ -62,12 +62,17 @@ export class HostRunner {
      * @throws CommandFailed, NotReached, or a different Error that says why the connection broke
      */
     async run(to: Connection, command: string, stdin: string, listener: RunListener = {}): Promise<string> {
-        const start = () => this.start(to, command, stdin, listener);
+        const work = new EventEmitter();
+        const read = (text: string): void => {
+            work.emit("progress");
+            listener.read?.(text);
+        };
+        const start = () => this.start(to, command, stdin, { ...listener, read });
         const { ended, disconnect } = await this.untilStarted(to, start, listener);
         listener.reached?.();
         const { command: limit } = this.patience;
         try {
-            const stdout = await (limit ? within(limit, "the command did not finish", ended) : ended);
+            const stdout = await (limit ? unlessStuck(limit, ended, work) : ended);
             return stdout.trimEnd();
         } catch (error) {
             throw error instanceof CommandFailed ? error : new Error(`${to.host}: ${reasonOf(error)}`);
@@ -191,4 +196,10 @@ function unlessOfAlgorithms(error: Error): undefined {
 function reasonOf(error: unknown): string {
     const { message, code } = error as NodeJS.ErrnoException;
     return message || String(code);
+}
+
+/** A slow host keeps printing, and one that hangs does not. A login script in a loop would print forever. */
+function unlessStuck(seconds: number, ended: Promise<string>, work: EventEmitter): Promise<string> {
+    const words = "the command did not finish";
+    return within(4 * seconds, words, within(seconds, words, ended, work));
 }

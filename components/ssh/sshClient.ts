@@ -1,3 +1,4 @@
+import type { EventEmitter } from "node:events";
 import { connect as connectTo, type Socket } from "node:net";
 import { type AnyAuthMethod, Client, type ClientChannel, type ConnectConfig } from "ssh2";
 import { hostAndPortOf } from "../../config/schema/formats";
@@ -14,7 +15,7 @@ export interface Patience {
     connect: number;
     /** From then until the end of the login. */
     login: number;
-    /** From then until the command has ended. Default: no limit. */
+    /** From then until the command has ended. Up to four times as long while it prints to stdout. Default: no limit. */
     command?: number;
 }
 
@@ -247,11 +248,12 @@ export class Lines {
     }
 }
 
-/** Rejects if the result takes longer. */
-export function within<T>(seconds: number, words: string, result: Promise<T>): Promise<T> {
+/** Rejects if the result takes longer. The time starts again with each "progress" event of `work`. */
+export function within<T>(seconds: number, words: string, result: Promise<T>, work?: EventEmitter): Promise<T> {
     let timer: NodeJS.Timeout;
     const late = new Promise<never>((_, reject) => {
         timer = setTimeout(() => reject(new Error(`${words} within ${seconds} s`)), seconds * 1000);
     });
+    work?.on("progress", () => timer.refresh());
     return Promise.race([result, late]).finally(() => clearTimeout(timer));
 }

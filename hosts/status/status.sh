@@ -95,7 +95,7 @@ tell_next_boot() {
 }
 
 # status_of HOST:PORT: prints the HTTP status of an API server's /readyz; 000 if none answers.
-status_of() { curl --silent --insecure --noproxy '*' --max-time 3 --output /dev/null --write-out '%{http_code}' "https://$1/readyz"; }
+status_of() { curl --silent --insecure --noproxy '*' --max-time 8 --output /dev/null --write-out '%{http_code}' "https://$1/readyz"; }
 
 tell_balancer() {
   local backend backends
@@ -152,7 +152,7 @@ tell_member() {
 # Prints all members as JSON. Source: https://etcd.io/docs/v3.6/dev-guide/api_grpc_gateway/
 members() {
   local folder=/etc/kubernetes/pki/etcd
-  curl --silent --max-time 3 --cacert $folder/ca.crt --cert $folder/healthcheck-client.crt --key $folder/healthcheck-client.key \
+  curl --silent --max-time 5 --cacert $folder/ca.crt --cert $folder/healthcheck-client.crt --key $folder/healthcheck-client.key \
     --data '{}' https://127.0.0.1:2379/v3/cluster/member/list
 }
 
@@ -167,11 +167,11 @@ tell_cluster() {
   api_server=$(status_of "127.0.0.1:$(api_server_port)")
   fact api-server "$api_server"
   fact endpoint "$(status_of "$ENDPOINT")"
-  # After 45 s in all, the report is cut short (components/hostReport/askHosts.ts). The queries below get 20 s of them.
-  if nodes=$(list_nodes "$([ "$api_server" = 200 ] && echo 8 || echo 4)" 2>"$STEP_LOG"); then
+  # After 45 s without a line, the report is cut short (components/hostReport/askHosts.ts).
+  if nodes=$(list_nodes "$([ "$api_server" = 200 ] && echo 30 || echo 4)" 2>"$STEP_LOG"); then
     echo "$nodes"
     fact nodes listed
-    if [ -z "${ALONE:-}" ]; then tell_pod_network "$nodes" 12 2>>"$STEP_LOG"; fi
+    if [ -z "${ALONE:-}" ]; then tell_pod_network "$nodes" 40 2>>"$STEP_LOG"; fi
   elif [ "$api_server" = 200 ]; then
     (die "its API server is ready, but does not list the Nodes$(last_words)" "if the error is about a certificate or a right, run 'pulumi up'; else 'kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes' on this host shows more")
   fi

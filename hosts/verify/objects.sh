@@ -27,9 +27,9 @@ look() {
     echo "is not part of the cluster yet" >&2
     exit 1
   fi
-  nodes=$(list_nodes 15)
+  nodes=$(list_nodes 30)
   echo "$nodes"
-  tell_pod_network "$nodes" 30
+  tell_pod_network "$nodes" 40
 }
 
 create() {
