@@ -66,7 +66,7 @@ api_server_settled() { if [ -n "$(second_manifests kube-apiserver)" ]; then api_
 receive_files
 touch "$lost"
 if [ "$(endpoints_in_use | sort)" = "$(sort "$wanted")" ]; then
-  wait_until 180 "the API server of this host answers /readyz" api_server_settled
+  wait_until 300 "the API server of this host answers /readyz" api_server_settled
   say "its API server uses the etcd endpoints $(paste -sd ' ' "$wanted") already"
   exit 0
 fi
@@ -76,5 +76,5 @@ update_kubeadm_config
 sed "s|^\( *- --etcd-servers=\).*|\1$(paste -sd , "$wanted")|" "$manifest" >/run/kubeadm-ha/kube-apiserver.yaml
 put_manifest /run/kubeadm-ha/kube-apiserver.yaml
 say "restarts its API server with the etcd endpoints $(paste -sd ' ' "$wanted")"
-wait_until 180 "the API server of this host has restarted and answers /readyz" api_server_restarted
+wait_until 300 "the API server of this host has restarted and answers /readyz" api_server_restarted
 say "its API server uses the etcd endpoints $(paste -sd ' ' "$wanted")"

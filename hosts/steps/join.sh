@@ -27,7 +27,7 @@ readonly discovery=/run/kubeadm-ha/discovery.conf identity=/run/kubeadm-ha/ident
 verify() {
   wait_until 120 "kubelet is healthy" kubelet_healthy
   [ "$ROLE" = master ] || return 0
-  wait_until 120 "the API server of this host answers /readyz" api_server_ready
+  wait_until 300 "the API server of this host answers /readyz" api_server_ready
   date_of "$(first_end)"
 }
 

@@ -166,7 +166,7 @@ replace_api_server() {
   run systemctl stop kubelet
   mv -f "$1" "$api_server_manifest"
   stop_containers_of 2 kube-apiserver
-  run crictl rmp --force "$pod" || true
+  run crictl --timeout=60s rmp --force "$pod" || true
   restart_kubelet
 }
 

@@ -18,7 +18,17 @@ readonly lib_backup_manifests=1
 readonly kept_manifests=$before_change/manifests
 backups["manifests"]=$kept_manifests
 
-verify_manifests() { within 240 control_plane_restarted; }
+# A wrong setting is taken back after four minutes. An API server that starts slowly gets ten: the controller manager and
+# the scheduler give up on it, and kubelet starts them again after growing pauses.
+verify_manifests() {
+  local is_slow=no
+  ! within 60 control_plane_restarted || return 0
+  api_server_ready || is_slow=yes
+  ! within 180 control_plane_restarted || return 0
+  [ "$is_slow" = yes ] && api_server_keeps_running && within 360 control_plane_restarted
+}
+
+api_server_keeps_running() { runs_manifest kube-apiserver 2>>"$STEP_LOG" && ! grep -qxE 'etcd|kube-apiserver' <<<"$(ill_components)"; }
 
 control_plane_restarted() { control_plane_healthy && [ -z "$(stale_pods)" ] && steady 10 control_plane_healthy; }
 

@@ -59,7 +59,7 @@ follow_settings() {
   elif [ "$due" = yes ]; then
     say "renews its certificates, the first of which expires at $(date_of "$(first_end)"), and restarts its control plane"
     restart_control_plane renew_certificates
-    wait_until 300 "the control plane of this host is healthy for 10 s" steady 10 control_plane_healthy
+    wait_until 600 "the control plane of this host is healthy for 10 s" steady 10 control_plane_healthy
   fi
   if [ "${ADOPTED:-no}" != yes ]; then
     tell_cluster

@@ -109,7 +109,7 @@ finish_with_kubeadm() {
   begin_change kubelet
   if [ -e "$upgrade_marker.first" ]; then kubeadm_upgrade apply --yes --ignore-preflight-errors CreateJob; else kubeadm_upgrade node; fi
   take_up_kubelet_settings
-  wait_until 300 "the control plane of this host is healthy" control_plane_healthy
+  wait_until 600 "the control plane of this host is healthy" control_plane_healthy
 }
 
 # Replaces an earlier snapshot until kubeadm has changed this master, because the earlier attempt may be long ago.

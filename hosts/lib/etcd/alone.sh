@@ -36,7 +36,7 @@ continue_alone() {
   only_member || die "etcd still has other members" "this is a bug in kubeadm-ha: report it"
 }
 
-await_api_server() { await 180 "the API server of this host answers /readyz" api_server_ready; }
+await_api_server() { await 300 "the API server of this host answers /readyz" api_server_ready; }
 
 etcd_answers() { etcd_runs && list_members; }
 

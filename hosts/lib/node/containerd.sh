@@ -96,9 +96,9 @@ runs_a_pod() {
   local pod file=/run/kubeadm-ha/pod.json
   echo '{ "metadata": { "name": "check", "namespace": "kubeadm-ha", "uid": "check" }, "linux": { "cgroup_parent": "system.slice", "security_context": { "namespace_options": { "network": 2 } } } }' >"$file"
   log_line "\$ crictl runp"
-  pod=$(crictl runp "$file" 2>>"$STEP_LOG") || return 1
+  pod=$(crictl --timeout=60s runp "$file" 2>>"$STEP_LOG") || return 1
   rm -f "$file"
-  run crictl rmp --force "$pod" || true # kubelet removes unknown pods, and may have removed it already
+  run crictl --timeout=60s rmp --force "$pod" || true # kubelet removes unknown pods, and may have removed it already
 }
 
 refuse_containerd() {

@@ -23,7 +23,7 @@ put_wanted_manifests() {
 changed_manifests() {
   local file
   for file in "$wanted_manifests"/*.yaml; do
-    [ ! -e "$file" ] || cmp -s <(settings_of "$file") <(settings_of "$1/${file##*/}") || basename "$file" .yaml
+    [ ! -e "$file" ] || [ "$(settings_of "$file")" = "$(settings_of "$1/${file##*/}")" ] || basename "$file" .yaml
   done
 }
 

@@ -51,7 +51,7 @@ restart_pod_network() {
   say "starts its pods again, with the address range of its Node"
   run systemctl stop kubelet || true
   for pod in $(crictl pods --quiet | grep -vxFf <(crictl pods --namespace kube-system --label tier=control-plane --quiet && echo -)); do
-    run crictl rmp --force "$pod" || true
+    run crictl --timeout=60s rmp --force "$pod" || true
   done
   rm -f "$flannel_subnet"
   remove_pod_links
@@ -72,7 +72,7 @@ restrict_files() {
 
 start_stopped_kubelet() { systemctl --quiet is-active kubelet || run systemctl start kubelet || true; }
 
-answers() { curl --silent --insecure --max-time "${2:-2}" --output /dev/null --fail "$1"; }
+answers() { curl --silent --insecure --max-time "${2:-5}" --output /dev/null --fail "$1"; }
 
 # Resets this host: only packages and runtime stay. Its etcd member is removed from the cluster if the cluster answers.
 clear_node() {
@@ -142,7 +142,8 @@ wake_runtime() {
 remove_pods() {
   local pod
   wake_runtime
-  for pod in $(crictl pods --quiet 2>/dev/null); do run crictl rmp --force "$pod" || true; done
+  # The network plugin may hang for each pod, if it needs the API server.
+  for pod in $(crictl pods --quiet 2>/dev/null); do run crictl --timeout=5s rmp --force "$pod" || true; done
   wait_until 30 "no container of this node runs any more" no_container_runs
 }
 
@@ -150,7 +151,7 @@ remove_pods() {
 remove_control_plane_pods() {
   local part
   for part in kube-apiserver kube-controller-manager kube-scheduler etcd; do
-    crictl pods --namespace kube-system --label "component=$part" --quiet | run xargs --no-run-if-empty crictl rmp --force || true
+    crictl pods --namespace kube-system --label "component=$part" --quiet | run xargs --no-run-if-empty crictl --timeout=60s rmp --force || true
   done
 }
 

@@ -14,7 +14,9 @@ missing_tool_packages() {
   missing_system_packages
 }
 
-# Without this file, crictl guesses containerd's socket and prints a warning. An existing file stays.
+# Without this file, crictl guesses containerd's socket, prints a warning, and gives a busy containerd only 2 s. A file
+# with other settings stays, so the slowest calls also pass --timeout.
 write_crictl_settings() {
-  if [ ! -s /etc/crictl.yaml ]; then echo 'runtime-endpoint: unix:///run/containerd/containerd.sock' >/etc/crictl.yaml; fi
+  local socket='runtime-endpoint: unix:///run/containerd/containerd.sock'
+  if [ ! -s /etc/crictl.yaml ] || [ "$(</etc/crictl.yaml)" = "$socket" ]; then printf '%s\ntimeout: 30\n' "$socket" >/etc/crictl.yaml; fi
 }

@@ -103,7 +103,7 @@ export class Cluster {
 
     switchOff(...hosts: string[]): void {
         for (const host of hosts) {
-            this.shell(host, "systemctl stop kubelet; crictl pods --quiet | xargs -r crictl rmp --force");
+            this.shell(host, "systemctl stop kubelet; crictl pods --quiet | xargs -r crictl --timeout=60s rmp --force");
         }
     }
 

@@ -86,6 +86,7 @@ describe("reset of a node that had Calico or flannel", () => {
             umount() { echo "umount $*" >>calls; }
             ipset() { echo "ipset $*" >>calls; [ "$1" != list ] || printf '%s\\n' cali40this-host california; }
             crictl() {
+              if [[ $1 == --timeout=* ]]; then shift; fi
               case $1 in
                 pods) ls pods 2>/dev/null ;;
                 rmp) [ ! -e ${files[0]} ] && grep -qs loopback etc/cni/net.d/* && rm "pods/$3" ;;

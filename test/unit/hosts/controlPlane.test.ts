@@ -26,6 +26,7 @@ const world = (healthy = "true") => `
     move_leadership_away() { echo "hands over etcd's leadership"; }
     remove_control_plane_pods() { echo "removes the pods"; }
     runs_manifest() { true; }
+    api_server_ready() { false; }
     control_plane_healthy() { ${healthy}; }`;
 
 describe("control plane of a master", () => {
@@ -94,6 +95,26 @@ describe("control plane of a master", () => {
             run("control-plane/settings", "change_control_plane kube-apiserver no");
             assert.equal(host.read(`${manifests}/kube-apiserver.yaml`), wanted);
             assert.ok(!host.has(backup));
+        });
+
+        for (const [trouble, script, keepsChange] of [
+            ["the controller manager has given up", "ill_components() { echo kube-controller-manager; }", true],
+            ["its API server is ready at once", "api_server_ready() { true; }", false],
+            ["its API server has crashed", "ill_components() { echo kube-apiserver; }", false],
+            ["its API server has not started", 'runs_manifest() { [ "$waited" -gt 300 ]; }', false],
+        ]) {
+            it(`${keepsChange ? "waits" : "does not wait"} five minutes for the control plane if ${trouble}`, () => {
+                const clock = 'waited=0; within() { local t=$1; shift; "$@" || { ((waited += t)); "$@"; }; }';
+                const change = `crictl() { :; }; ${clock}; ${script}; change_control_plane kube-apiserver no`;
+                run("control-plane/settings", change, '[ "$waited" -gt 300 ]');
+                assert.equal(host.read(`${manifests}/kube-apiserver.yaml`) === wanted, keepsChange);
+            });
+        }
+
+        it("is found without a complaint about a broken pipe", () => {
+            host.write("run/kubeadm-ha/manifests/kube-apiserver.yaml", wanted.repeat(9000));
+            const script = 'trap "" PIPE; changed_manifests "$manifests"';
+            assert.deepEqual(run("control-plane/settings", script), ["kube-apiserver"]);
         });
 
         it("restores the previous manifest if the control plane does not become healthy", () => {

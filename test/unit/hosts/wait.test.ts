@@ -33,7 +33,7 @@ describe("a step that waits in vain", () => {
             api_server_ready() { echo "connection refused" >&2 && return 1; }
             await_api_server`,
         );
-        assert.match(log, /^connection refused\n\S+ fails: timed out after 180 s while waiting until the API server /);
+        assert.match(log, /^connection refused\n\S+ fails: timed out after 300 s while waiting until the API server /);
     });
 
     it("logs kubectl's last error if it waits for the API server", () => {

@@ -8,6 +8,13 @@ list() {
   done
 }
 
+# A slow host needs more than the default of 2 s to start or stop a pod.
+# Source: the error on the emulated master of virtualMaster.test.ts
+case $1 in
+  --timeout=*) shift ;;
+  rmp | runp) echo 'rpc error: code = DeadlineExceeded desc = context deadline exceeded' >&2 && exit 1 ;;
+esac
+
 case $* in
   version | 'inspecti '* | 'runp '* | 'rmp --force ') is_active "$HOST" containerd ;;
   'pods --quiet') list '*' pod ;;
