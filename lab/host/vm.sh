@@ -16,6 +16,8 @@ kernel_options=(
   no_timer_check systemd.default_device_timeout_sec=900 systemd.default_timeout_start_sec=900
   # These spare the emulator work. With fixed addresses, it translates each program only once.
   mitigations=off norandmaps init_on_alloc=0 cryptomgr.notests
+  # Each switch between processes empties the emulator's caches, and Go's programs sleep for microseconds.
+  highres=off preempt=none noautogroup
   systemd.ssh_auto=no systemd.mask=modprobe@drm.service 'modprobe.blacklist=lpc_ich,pcspkr,psmouse'
 )
 

@@ -1,4 +1,5 @@
 import { strict as assert } from "node:assert";
+import { merge } from "../../config/defaults/merge";
 import { UserCluster } from "../support/lab/userCluster";
 import { eventually, ownWorkarounds, restrictOomScores, withoutWorkarounds } from "../support/lab/virtualMachine";
 
@@ -13,7 +14,11 @@ describe("a master with cgroup v2 @long", function () {
     before(async () => {
         cluster = new UserCluster("vm-master");
         await cluster.lab.up(["m1"], undefined, "vm");
-        await cluster.init(["m1"], withoutWorkarounds());
+        // The API server exits unless it has started a minute after it began to serve. So it must not spend that minute
+        // on the handshakes of a long queue of clients, or wait for kubelet.
+        await onMaster("echo net.core.somaxconn=8 | tee /etc/sysctl.d/queue.conf | sysctl --load=-");
+        await onMaster("systemctl set-property system.slice CPUWeight=30");
+        await cluster.init(["m1"], merge(withoutWorkarounds(), lessIdleWork()));
         await cluster.lab.up(["w1"]);
         await restrictOomScores(cluster, "w1");
     });
@@ -59,3 +64,26 @@ describe("a master with cgroup v2 @long", function () {
     const reportedBoot = () =>
         cluster.kubectl("get", "node/m1", "--request-timeout=30s", "--output=jsonpath={.status.nodeInfo.bootID}");
 });
+
+/** By default, probes, leases and statistics alone keep both emulated CPUs busy, and the scheduler loses its lease. */
+function lessIdleWork() {
+    const extraArgs = Object.entries({
+        "leader-elect-lease-duration": "90s",
+        "leader-elect-renew-deadline": "80s",
+        "leader-elect-retry-period": "15s",
+        "authentication-tolerate-lookup-failure": "true",
+    }).map(([name, value]) => ({ name, value }));
+    const container = { readinessProbe: { periodSeconds: 20 }, env: [{ name: "GOGC", value: "400" }] };
+    const cpus = { etcd: "400m", "kube-apiserver": "900m", "kube-scheduler": "100m" };
+    const patches = Object.entries(cpus).map(([name, cpu]) => [
+        `${name}+strategic.yaml`,
+        JSON.stringify({ spec: { containers: [{ name, ...container, resources: { requests: { cpu } } }] } }),
+    ]);
+    return {
+        containerd: { plugins: { "io.containerd.cri.v1.runtime": { stats_collect_period: "60s" } } },
+        kubeadm: {
+            clusterConfiguration: { scheduler: { extraArgs }, controllerManager: { extraArgs } },
+            patches: Object.fromEntries(patches),
+        },
+    };
+}
