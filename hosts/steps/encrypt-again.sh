@@ -20,7 +20,7 @@ all_use_present_keys() {
     --output 'jsonpath={range .items[*].endpoints[*]}{.addresses[0]}{"\n"}{end}')
   [ -n "$addresses" ] || return 1
   for address in $addresses; do
-    metrics=$(kube --server "https://$address:$(api_server_port)" --request-timeout=10s get --raw /metrics) || return 1
+    metrics=$(kube --server "https://$address:$(api_server_port)" --request-timeout=60s get --raw /metrics) || return 1
     [[ $metrics == *"apiserver_encryption_config_controller_last_config_info{"*"hash=\"sha256:$digest\""* ]] || return 1
   done
 }

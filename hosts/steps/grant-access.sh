@@ -6,6 +6,7 @@ set -euo pipefail
 . "$STEP_LIB/control-plane/settings.sh"
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
+. "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/kubectl.sh"
 . /etc/kubeadm-ha/host.conf
@@ -49,5 +50,7 @@ refuse_former_administrator
 require_node_restriction
 # To validate a List, kubectl fetches the schema of the whole API, which a slow API server does not build in time.
 run kube --request-timeout=30s apply --validate=false --filename "$rules" || die "the cluster's access rules could not be written"
+# Pulumi's Kubernetes plugin asks for that schema next, and gives up after 32 s. It is built at the first request.
+within 180 kube --request-timeout=60s get --raw /openapi/v2 || true
 change_endpoint_of_cluster
 say "the rules for administrators and nodes are in place"
