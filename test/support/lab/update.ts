@@ -9,6 +9,8 @@ export async function updateUnderClients(cluster: UserCluster): Promise<void> {
     const nodes = () => cluster.kubectl("get", "nodes", "--output=jsonpath={.items[*].metadata.uid}");
     const ids = "--output=jsonpath={.items[*].status.containerStatuses[0].containerID}";
     const system = () => cluster.kubectl("get", "pods", "--namespace=kube-system", ids);
+    // A container that starts only now would look like a restart.
+    cluster.kubectl("rollout", "status", "deployment/coredns", "--namespace=kube-system", "--timeout=120s");
     const before = [nodes(), system(), cluster.application.containers()];
     usePackage(cluster.stack.folder);
     await cluster.underClients(() => assert.match(cluster.up(), /No host joins or leaves/));
