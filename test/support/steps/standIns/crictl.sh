@@ -9,7 +9,7 @@ list() {
 }
 
 # A slow host needs more than the default of 2 s to start or stop a pod.
-# Source: the error on the emulated master of virtualMaster.test.ts
+# Source: the error of rmp on the emulated master of virtualMaster.test.ts. That runp fails alike is assumed.
 case $1 in
   --timeout=*) shift ;;
   rmp | runp) echo 'rpc error: code = DeadlineExceeded desc = context deadline exceeded' >&2 && exit 1 ;;
