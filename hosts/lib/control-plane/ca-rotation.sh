@@ -29,7 +29,7 @@ follow_shared_pki() {
   say "updates its shared PKI: trusts $(cas_in_words), and renews its certificates"
   touch "$rotation_marker"
   restart_control_plane take_up_shared_pki
-  wait_until 600 "the control plane of this host is healthy for 10 s" steady 10 control_plane_healthy
+  wait_for_control_plane
   wait_until 180 "the Node is Ready" node_ready
   mark_joined
   rm -f "$rotation_marker"

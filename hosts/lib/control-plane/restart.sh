@@ -65,6 +65,8 @@ control_plane_healthy() {
     && { [ "$ETCD" != stacked ] || own_member_serves; }
 }
 
+wait_for_control_plane() { wait_until 600 "the control plane of this host is healthy for 10 s" steady 10 control_plane_healthy; }
+
 # restart_control_plane COMMAND…: runs COMMAND while kubelet and the control plane are stopped.
 restart_control_plane() {
   refuse_while_others_are_ill

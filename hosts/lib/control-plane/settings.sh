@@ -18,7 +18,6 @@ readonly lib_settings=1
 . "$STEP_LIB/core/rollback.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/version.sh"
-. "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/etcd/compatibility.sh"
 . "$STEP_LIB/node/manifests.sh"
 . "$STEP_LIB/node/static-pods.sh"
@@ -59,7 +58,7 @@ follow_settings() {
   elif [ "$due" = yes ]; then
     say "renews its certificates, the first of which expires at $(date_of "$(first_end)"), and restarts its control plane"
     restart_control_plane renew_certificates
-    wait_until 600 "the control plane of this host is healthy for 10 s" steady 10 control_plane_healthy
+    wait_for_control_plane
   fi
   if [ "${ADOPTED:-no}" != yes ]; then
     tell_cluster

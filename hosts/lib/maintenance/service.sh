@@ -66,7 +66,7 @@ return_to_service() {
   start_services
   if [ "$ROLE" != load-balancer ]; then wait_until 180 "kubelet is healthy" kubelet_healthy; fi
   case $ROLE in
-    master) wait_until 600 "the control plane of this host is healthy for 10 s" steady 10 control_plane_healthy ;;
+    master) wait_for_control_plane ;;
     etcd) wait_until 300 "this host's etcd answers for 10 s" steady 10 own_member_serves ;;
   esac
   if has_load_balancer; then wait_for_load_balancer; fi

@@ -44,7 +44,7 @@ upgrade_containerd() {
     fi
   fi
   wait_until 120 "kubelet is healthy" kubelet_healthy
-  if [ "$ROLE" = master ]; then wait_until 600 "the control plane of this host is healthy for 10 s" steady 10 control_plane_healthy; fi
+  if [ "$ROLE" = master ]; then wait_for_control_plane; fi
   wait_until 180 "the Node is Ready with containerd $(containerd_version)" node_has_containerd
   reopen "$(cat "$containerd_upgrade_marker")"
   rm -f "$containerd_upgrade_marker"
