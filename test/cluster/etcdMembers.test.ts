@@ -20,12 +20,14 @@ describePart("members of an external etcd", withExternalEtcd(["m2", "m3", "w1"])
 
     it("refuses to remove an unreachable etcd member that is not marked lost", async () => {
         const before = await cluster.etcdMembers("e2");
-        await cluster.lab.crash("e1");
+        // The host stays up, or the run would stop before its first step.
+        await cluster.lab.ssh("e1", "systemctl stop kubelet && crictl stop $(crictl ps --name '^etcd$' --quiet)");
         cluster.upFails(cluster.hostsWith({ e1: null }), /should leave etcd, but does not answer/);
         assert.deepEqual(await cluster.etcdMembers("e2"), before);
     });
 
     it("shrinks from five etcd members, one of them lost, while settings change, without failed requests", async () => {
+        await cluster.lab.crash("e1");
         useAllMembers();
         const changes = cluster.kubeadmWith({ kubeletConfiguration: { maxPods: 99 } });
         await cluster.underWrites(() => cluster.upWithHosts({ e1: { lost: true }, e5: null }, changes));

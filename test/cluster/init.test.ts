@@ -20,10 +20,12 @@ describePart("interrupted cluster initialization", { hosts: ["m1", "m2"], create
     });
 
     it("does not initialize the cluster on another host while a listed master is unreachable", async () => {
-        await cluster.lab.cut("m1");
+        // SSH keeps working, or the run would stop before its first step.
+        const rule = `INPUT --source ${cluster.addressOf("m2")} --protocol tcp --dport 6443 --jump DROP`;
+        await cluster.lab.ssh("m1", `iptables --insert ${rule}`);
         cluster.upFails({}, /m2: step found failed: m1 \(10\.\S+:6443\) does not answer, so it cannot be known/);
         await isNoMaster("m2");
-        await cluster.lab.heal("m1");
+        await cluster.lab.ssh("m1", `iptables --delete ${rule}`);
     });
 
     it("resumes on the host that the state records, in any order of the masters", async () => {
