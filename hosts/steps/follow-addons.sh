@@ -48,6 +48,14 @@ images() { field - '{.spec.template.spec.containers[*].image}'; }
 
 kube_proxy_settings() { kube --request-timeout=10s --namespace kube-system get configmap kube-proxy --output 'jsonpath={.data}'; }
 
+# The workers are drained next, and a rollout leaves CoreDNS one ready replica. With none, the pod network may be missing.
+wait_for_coredns() {
+  [ -n "$(in_system get deployment/coredns --ignore-not-found --output 'jsonpath={.status.readyReplicas}' 2>>"$STEP_LOG")" ] || return 0
+  log_line "waits until CoreDNS has finished its rollout"
+  kube_within 180 --namespace kube-system rollout status deployment/coredns >>"$STEP_LOG" 2>&1 \
+    || say "warning: CoreDNS has not finished its rollout; 'kubectl --namespace kube-system describe pods --selector k8s-app=kube-dns' says why"
+}
+
 finish() {
   remove_identity
   remove_stand_in
@@ -60,4 +68,5 @@ wait_for_api_server "$(step_kubeconfig)"
 if is_ca_external; then stand_in_for_super_admin; fi
 follow kube-proxy DaemonSet
 follow coredns Deployment
+wait_for_coredns
 say "CoreDNS and kube-proxy are as configured"

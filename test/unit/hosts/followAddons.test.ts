@@ -1,0 +1,39 @@
+import { strict as assert } from "node:assert";
+import { HostFolder } from "../../support/hostFolder";
+
+describe("the update of kubeadm's add-ons", () => {
+    /** The step changes nothing here, as when kubeadm has begun CoreDNS's rollout with the last master. */
+    function followAddons(readyReplicas, rolloutStatus) {
+        const host = new HostFolder();
+        try {
+            host.write("etc/kubeadm-ha/host.conf", "");
+            host.write("etc/kubernetes/admin.conf", "");
+            const result = host.run(
+                ["core/receive", "node/kubectl"],
+                `receive_files() { :; }
+                wait_for_api_server() { :; }
+                kube() { if [[ $* == *readyReplicas* ]]; then printf '${readyReplicas}'; fi; }
+                kube_within() { echo "$*" >waited; return ${rolloutStatus}; }
+                . scripts/steps/follow-addons.sh`,
+            );
+            assert.equal(result.status, 0, result.stderr);
+            return { said: result.stderr, waited: host.has("waited") ? host.read("waited") : "" };
+        } finally {
+            host.remove();
+        }
+    }
+
+    it("waits for CoreDNS's rollout, so that no drain evicts its last ready replica", () => {
+        const { said, waited } = followAddons("1", 0);
+        assert.match(waited, /rollout status deployment\/coredns/);
+        assert.doesNotMatch(said, /warning/);
+    });
+
+    it("only warns if the rollout does not end", () => {
+        assert.match(followAddons("1", 124).said, /warning: CoreDNS .*describe pods/);
+    });
+
+    it("does not wait if no replica is ready, as without a pod network", () => {
+        assert.equal(followAddons("", 0).waited, "");
+    });
+});
