@@ -80,7 +80,7 @@ report_progress() {
   local seconds=0 last
   while read -rt "$1" || [ $? -gt 128 ]; do
     seconds=$((seconds + $1))
-    last=$(last_run | sed -En 's/^[0-9-]{10}T[0-9:]{8}\.[0-9]{3} //p' | tail -n 1 | sed -E 's/^([$]( [a-z][a-z0-9._-]*)*).*/\1/')
+    last=$(last_run | sed -En 's/^[0-9-]{10}T[0-9:]{8}\.[0-9]{3} //p' | tail -n 1 | sed -E 's|^[$] /[^ ]*/|$ |; s/^([$]( [a-z][a-z0-9._-]*)*).*/\1/')
     echo "$(host_name): step $STEP_NAME is running ($seconds s): $last" >&2
   done
 }

@@ -17,4 +17,17 @@ describe("a step that takes long", () => {
             host.remove();
         }
     });
+
+    it("names a program that it runs by its path", () => {
+        const host = new HostFolder();
+        try {
+            const script = `
+                run /bin/true upgrade node --config file
+                within 30 test -s said | report_progress 1 2>said
+                cat said`;
+            assert.match(host.run(["core/wait"], script).stdout, /\(1 s\): \$ true upgrade node\n/);
+        } finally {
+            host.remove();
+        }
+    });
 });
