@@ -30,6 +30,7 @@ describePart("paused workers", { version: from, hosts: ["m1", "w1", "w2"], appli
             const output = cluster.upWithHosts({ w1: { paused: true } }, { ...change(), ...withPool(true) });
             assert.match(output, new RegExp(`Each of w1, w2 is paused, and lacks Kubernetes ${to}, one setting`));
             assert.match(output, /masters 0 of 1, workers 0 of 1, 2 paused/);
+            assert.doesNotMatch(output, /last ready replica of Deployment kube-system\/coredns|warning: CoreDNS/);
         }, "w2");
         assert.equal(await cluster.logins(["w2"]), logins + 1);
         assert.deepEqual(cluster.nodesWith(to), ["m1", "w3"]);
@@ -44,7 +45,10 @@ describePart("paused workers", { version: from, hosts: ["m1", "w1", "w2"], appli
     });
 
     it("catch up one after another, without a failed request", async () => {
-        await cluster.application.serves(() => cluster.up(withPool(false)), "m1");
+        await cluster.application.serves(
+            () => assert.match(cluster.up(withPool(false)), /w2 is no longer paused, and gets Kubernetes/),
+            "m1",
+        );
         assert.deepEqual(cluster.nodesWith(to), ["m1", "w2", "w3"]);
         await cluster.application.serves(async () => {
             await cluster.lab.start("w1");

@@ -81,6 +81,10 @@ for (const runner of ["command", "plugin"] as const) {
             it("catch up without the setting, and are reset by a destroy with it", () => {
                 cluster.hosts.fail("127.0.0.21", false);
                 configure(later, { w1: {}, w2: {} });
+                assert.match(
+                    planInWords(readPlan(cluster.stack.planFile()), []),
+                    /w1 is no longer paused, and gets Kubernetes 1.37.2, \w+ settings?, patch round 4\./,
+                );
                 assert.deepEqual(
                     during("w1", () => cluster.stack.upOrThrow()).filter((step) => !/hold|release/.test(step)),
                     ["prepare", "maintain", "patch", "resume", "uncordon"],

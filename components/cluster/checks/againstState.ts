@@ -61,7 +61,7 @@ export async function checkAgainstState(run: Run, last: LastState): Promise<Find
     for (const message of [
         summary(plan, previous, await firstMaster.hostName()),
         ...upgrade,
-        ...pauseMessages(plan, previous, paused),
+        ...pauseMessages(inputs, previous, paused),
         ...managing,
         ...endpointMessages(plan, previous),
         ...adviceForNewCluster(applied.config, previous),

@@ -27,27 +27,24 @@ export function reachedFoundations({ changes, applied, endpoint }: PreviousClust
 }
 
 /** The records of the paused workers that have joined, by their names. */
-export function pauseRecords({ plan, applied }: ClusterInputs, previous: PreviousCluster): Map<string, PauseRecord> {
-    const joined = pausedWorkers(plan).filter(({ name }) => previous.joined.has(name));
-    return new Map(
-        joined.map((worker) => {
-            const { name } = worker;
-            const {
-                foundations = reachedFoundations(previous),
-                settings = settingsOfWorker((previous.applied ?? applied).config, name),
-            } = previous.paused.get(name) ?? {};
-            const now = settingsOfWorker(applied.config, name);
-            const changed = Object.keys({ ...settings, ...now }).filter((path) => settings[path] !== now[path]);
-            return [
-                name,
-                {
-                    ...(foundations && { foundations }),
-                    settings,
-                    lacks: lacksOf(worker, changed.length, foundations, plan, previous),
-                },
-            ];
-        }),
-    );
+export function pauseRecords(inputs: ClusterInputs, previous: PreviousCluster): Map<string, PauseRecord> {
+    const joined = pausedWorkers(inputs.plan).filter(({ name }) => previous.joined.has(name));
+    return new Map(joined.map((worker) => [worker.name, recordOf(worker, inputs, previous)]));
+}
+
+function recordOf(worker: NodeConfig, { plan, applied }: ClusterInputs, previous: PreviousCluster): PauseRecord {
+    const { name } = worker;
+    const {
+        foundations = reachedFoundations(previous),
+        settings = settingsOfWorker((previous.applied ?? applied).config, name),
+    } = previous.paused.get(name) ?? {};
+    const now = settingsOfWorker(applied.config, name);
+    const changed = Object.keys({ ...settings, ...now }).filter((path) => settings[path] !== now[path]);
+    return {
+        ...(foundations && { foundations }),
+        settings,
+        lacks: lacksOf(worker, changed.length, foundations, plan, previous),
+    };
 }
 
 function lacksOf(
@@ -142,15 +139,20 @@ export function refuseMissedChanges(
 
 /** Workers that lack the same share a sentence. */
 export function pauseMessages(
-    plan: ClusterPlan,
+    inputs: ClusterInputs,
     previous: PreviousCluster,
     records: Map<string, PauseRecord>,
 ): string[] {
+    const { plan } = inputs;
     const groups = new Map<string, string[]>();
     const add = (name: string, words: string): unknown => groups.set(words, [...(groups.get(words) ?? []), name]);
     for (const { name } of pausedWorkers(plan)) {
         const record = records.get(name);
         add(name, record ? pauseInWords(record.lacks) : "is paused, and does not join yet");
+    }
+    for (const worker of activeWorkers(plan).filter(({ name }) => previous.paused.has(name))) {
+        const { lacks } = recordOf(worker, inputs, previous);
+        add(worker.name, `is no longer paused${lacks.length > 0 ? `, and gets ${lacks.join(", ")}` : ""}`);
     }
     for (const { name } of leavingNodes(plan, previous).filter((host) => previous.paused.has(host.name))) {
         add(name, "was paused, and leaves, because its entry is gone. It must be on for that");
