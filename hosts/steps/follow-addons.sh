@@ -50,7 +50,9 @@ kube_proxy_settings() { kube --request-timeout=10s --namespace kube-system get c
 
 # The workers are drained next, and a rollout leaves CoreDNS one ready replica. With none, the pod network may be missing.
 wait_for_coredns() {
-  [ -n "$(in_system get deployment/coredns --ignore-not-found --output 'jsonpath={.status.readyReplicas}' 2>>"$STEP_LOG")" ] || return 0
+  local ready
+  ready=$(in_system get deployment/coredns --ignore-not-found --output 'jsonpath={.status.readyReplicas}' 2>>"$STEP_LOG") || ready=unknown
+  [ -n "$ready" ] || return 0
   log_line "waits until CoreDNS has finished its rollout"
   kube_within 180 --namespace kube-system rollout status deployment/coredns >>"$STEP_LOG" 2>&1 \
     || say "warning: CoreDNS has not finished its rollout; 'kubectl --namespace kube-system describe pods --selector k8s-app=kube-dns' says why"

@@ -3,7 +3,7 @@ import { HostFolder } from "../../support/hostFolder";
 
 describe("the update of kubeadm's add-ons", () => {
     /** The step changes nothing here, as when kubeadm has begun CoreDNS's rollout with the last master. */
-    function followAddons(readyReplicas, rolloutStatus) {
+    function followAddons(printReadyReplicas, rolloutStatus) {
         const host = new HostFolder();
         try {
             host.write("etc/kubeadm-ha/host.conf", "");
@@ -12,7 +12,7 @@ describe("the update of kubeadm's add-ons", () => {
                 ["core/receive", "node/kubectl"],
                 `receive_files() { :; }
                 wait_for_api_server() { :; }
-                kube() { if [[ $* == *readyReplicas* ]]; then printf '${readyReplicas}'; fi; }
+                kube() { if [[ $* == *readyReplicas* ]]; then ${printReadyReplicas}; fi; }
                 kube_within() { echo "$*" >waited; return ${rolloutStatus}; }
                 . scripts/steps/follow-addons.sh`,
             );
@@ -24,16 +24,20 @@ describe("the update of kubeadm's add-ons", () => {
     }
 
     it("waits for CoreDNS's rollout, so that no drain evicts its last ready replica", () => {
-        const { said, waited } = followAddons("1", 0);
+        const { said, waited } = followAddons("echo 1", 0);
         assert.match(waited, /rollout status deployment\/coredns/);
         assert.doesNotMatch(said, /warning/);
     });
 
+    it("also waits if the replicas cannot be read", () => {
+        assert.match(followAddons("false", 0).waited, /rollout status/);
+    });
+
     it("only warns if the rollout does not end", () => {
-        assert.match(followAddons("1", 124).said, /warning: CoreDNS .*describe pods/);
+        assert.match(followAddons("echo 1", 124).said, /warning: CoreDNS .*describe pods/);
     });
 
     it("does not wait if no replica is ready, as without a pod network", () => {
-        assert.equal(followAddons("", 0).waited, "");
+        assert.equal(followAddons("true", 0).waited, "");
     });
 });
