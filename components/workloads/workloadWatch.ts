@@ -57,14 +57,13 @@ export class WorkloadWatch {
     }
 
     /** Adds to the record of an interrupted run, whose pods may be gone by now. */
-    record(
-        { name, bootId, record: text }: NodeObject,
-        rollout: string,
-        removal?: Removal,
-    ): Promise<DrainRecord | undefined> {
+    record(node: NodeObject, rollout: string, removal?: Removal): Promise<DrainRecord | undefined> {
+        const { name, record: text } = node;
         return this.ask(`The workloads of ${name} cannot be recorded`, removal, async () => {
             const saved = parseRecord(text, rollout);
             const pods = await listPodsOn(this.master, name);
+            // The node may have rebooted since it was listed, and its boot must not be older than these containers.
+            const [{ bootId } = node] = await listNodes(this.master, name);
             const affected = affectedWorkloads(pods, saved);
             const objects = await listNamespacesOf(this.master, affected);
             const workloads = [

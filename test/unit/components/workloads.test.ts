@@ -45,7 +45,10 @@ const record = {
 /** @param lists by the first kind in a query; "pods," for a namespace */
 const masterWith = (lists) => ({ list: async (what) => lists[/^\w+,?/.exec(what)[0]], patchNodes: async () => {} });
 const watchOf = (lists, onWorkloadTimeout = "fail") =>
-    new WorkloadWatch(masterWith(lists), { workloadTimeoutSeconds: 0, onWorkloadTimeout });
+    new WorkloadWatch(masterWith({ nodes: [{ bootId: "first" }], ...lists }), {
+        workloadTimeoutSeconds: 0,
+        onWorkloadTimeout,
+    });
 
 describe("the wait for workloads", () => {
     it("records what has a ready pod on the node, and keeps the record of an interrupted run", async () => {
@@ -62,6 +65,15 @@ describe("the wait for workloads", () => {
         );
         const empty = JSON.stringify({ ...record, workloads: [] });
         assert.deepEqual(await watch.record({ name: "w1", record: empty }, "upgrade"), record);
+    });
+
+    it("records the present boot of a node that has rebooted since the rollout began", async () => {
+        const watch = watchOf({ nodes: [{ bootId: "second" }], pods: [agent()] });
+        const recorded = await watch.record({ name: "w1", bootId: "first" }, "upgrade");
+        assert.deepEqual(
+            missingAgents(recorded, "second", [agent()], () => true),
+            [],
+        );
     });
 
     it("ignores a record of another rollout, or with something else than a namespace", () => {
