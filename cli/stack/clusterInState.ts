@@ -112,9 +112,7 @@ export function clustersInState(exported: string): ClusterInState[] {
             const loadBalancers = parts.filter(({ type }) => type === loadBalancerType);
             const external = parts.find(({ type }) => type === externalEtcdType);
             const members = external && childrenOf(external.urn).filter(({ type }) => type === etcdMemberType);
-            const ofMasters = masters
-                .flatMap((master) => host(master, "host") ?? [])
-                .sort((one, other) => one.name.localeCompare(other.name, "en", { numeric: true }));
+            const ofMasters = masters.flatMap((master) => host(master, "host") ?? []).sort(byName);
             const key = parts.find(({ urn }) => nameInUrn(urn) === snapshotKeyName(cluster))?.outputs?.base64;
             const machines = recordsOf<MachineRecord>("machine", cluster, [...parts, ...(members ?? [])], resources);
             const pauses = recordsOf<PauseRecord>("paused", cluster, parts, resources);
@@ -137,9 +135,9 @@ export function clustersInState(exported: string): ClusterInState[] {
                 ...(parts.some((part) => hasStep(part, "check-etcd")) && { hasExternalEtcd: true }),
                 name: cluster,
                 masters: ofMasters,
-                workers: workersOf(cluster, urn, resources).map(withId),
-                loadBalancers: loadBalancers.flatMap((part) => host(part, "install-load-balancer") ?? []),
-                etcdHosts: members?.flatMap((member) => host(member, "reset") ?? []) ?? ofMasters,
+                workers: workersOf(cluster, urn, resources).map(withId).sort(byName),
+                loadBalancers: loadBalancers.flatMap((part) => host(part, "install-load-balancer") ?? []).sort(byName),
+                etcdHosts: members?.flatMap((member) => host(member, "reset") ?? []).sort(byName) ?? ofMasters,
             };
         });
 }
@@ -160,6 +158,11 @@ export function findHost(clusters: ClusterInState[], from: string, kind: "master
         );
     }
     return found[0];
+}
+
+/** The order of resources in a state differs from run to run. */
+function byName(one: HostInState, other: HostInState): number {
+    return one.name.localeCompare(other.name, "en", { numeric: true });
 }
 
 /** The commands of a step, and their stdin. Only a `remote.Command` has `create` and `stdin`. */

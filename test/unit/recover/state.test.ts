@@ -1,6 +1,6 @@
 import { strict as assert } from "node:assert";
 import { withoutCluster, withoutControlPlane, withoutNodes } from "../../../cli/recover/withoutNodes";
-import { clustersInState } from "../../../cli/stack/clusterInState";
+import { clustersInState, hostsOf } from "../../../cli/stack/clusterInState";
 
 const cluster = "kubeadm:index:KubeadmCluster";
 const urn = (types: string, name: string) => `urn:pulumi:prod::kubeadm-ha::${types}::${name}`;
@@ -80,6 +80,29 @@ describe("stack state for a recovery", () => {
                 ],
             },
         ]);
+    });
+
+    it("lists the hosts of each role by name, in whatever order Pulumi has saved them", () => {
+        const etcd = component("kubeadm:index:ExternalEtcd", "etcd");
+        const inputs = { connection, create: "sh -c 'read -r s'" };
+        const hosts = (type, letter, kinds, parent = root) =>
+            [2, 10, 1].flatMap((number) => {
+                const host = { ...component(`kubeadm:index:${type}`, `${letter}${number}`), parent };
+                return [host, ...kinds.map((kind) => step(host, `prod-${letter}${number}-${kind}`, { inputs }))];
+            });
+        const saved = [
+            { urn: root, type: cluster },
+            etcd,
+            ...hosts("EtcdMember", "e", ["reset"], etcd.urn),
+            ...hosts("JoiningMaster", "m", ["host", "join"]),
+            ...hosts("Worker", "w", ["host", "join"]),
+            ...hosts("LoadBalancer", "lb", ["install-load-balancer"]),
+        ];
+        const [found] = clustersInState(JSON.stringify({ deployment: { resources: saved } }));
+        assert.deepEqual(
+            hostsOf(found).map(({ name }) => name),
+            ["m", "w", "lb", "e"].flatMap((letter) => [`${letter}1`, `${letter}2`, `${letter}10`]),
+        );
     });
 
     it("lists no cluster before the first 'pulumi up'", () => {
