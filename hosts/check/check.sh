@@ -117,7 +117,9 @@ check_virtual_ip() {
 
 # Prints the fingerprint of the API server's certificate at HOST:PORT; nothing if none answers. Each master has its own.
 api_server_at() {
-  sleep 1 | timeout 5 openssl s_client -connect "$1" 2>/dev/null | openssl x509 -noout -fingerprint -sha256 2>/dev/null | cut -d= -f2 || true
+  # Nothing is verified, and loading the system's CAs takes so much CPU time that a busy host would miss answers.
+  local -x SSL_CERT_FILE=/dev/null
+  sleep 1 | timeout 10 openssl s_client -connect "$1" 2>/dev/null | openssl x509 -noout -fingerprint -sha256 2>/dev/null | cut -d= -f2 || true
 }
 
 # For the question whether the load balancer leads to all masters. The connections are open at the same time, so that it
