@@ -3,7 +3,7 @@ import { describeExpired } from "../support/lab/expiry";
 import { UserCas } from "../support/pki/userCas";
 
 /** Long enough to create a cluster, and short enough to wait for. */
-const minutes = 6;
+const minutes = 10;
 
 function settings({ stack }) {
     const cas = new UserCas(join(stack.folder, "cas"));
