@@ -14,7 +14,13 @@ const takenBack = { edits: [takeBack] };
 const goesOn = { flags: ["--continue-on-error"] };
 
 /** Faults of the product that are not mended yet. The story of each must still fail. */
-export const openFaults: OpenFault[] = [];
+export const openFaults: OpenFault[] = [
+    {
+        title: "a load balancer that is replaced forwards to a master that leaves in the same run",
+        story: [{ edits: ["removes m3", "replaces lb1 with lb4"] }, repeated],
+        pattern: /^m\d leaves while a load balancer forwards to it.*replaces lb1 with lb4/s,
+    },
+];
 
 /** Stories that must not fail again, by their fault. */
 export const mendedFaults: Record<string, Story> = {
