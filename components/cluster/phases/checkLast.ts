@@ -9,7 +9,7 @@ import { type Finding, isPassing } from "../../hostReport/finding";
 import { problemsOf, serviceProblems } from "../../hostReport/problems";
 import { resolved } from "../../pulumi/resolved";
 import { waitFor } from "../../pulumi/waiting";
-import { addedNodes, leavingHosts, leavingNodes, type PreviousCluster } from "../previousCluster";
+import { addedNodes, leavingHosts, leavingNodes, type PreviousCluster, type PreviousHost } from "../previousCluster";
 import type { Run } from "../run";
 import { someNames } from "../someNames";
 import type { ChangedHost } from "./changedHosts";
@@ -149,10 +149,15 @@ async function withoutTheirSteps(hosts: ChangedHost[]): Promise<string[]> {
 
 type NamedFinding = Finding & { name: string };
 
-function findingsOf(status: ClusterStatus, leaving: { name: string }[]): NamedFinding[] {
+/** @param leaving these hosts are still in the cluster, and were not asked */
+export function findingsOf(status: ClusterStatus, leaving: PreviousHost[]): NamedFinding[] {
     const stays = (name: string): boolean => !leaving.some((host) => host.name === name);
+    const holderMayLeave =
+        leaving.some(({ role }) => role === "load-balancer") &&
+        !status.hosts.some(({ loadBalancer }) => loadBalancer?.hasVirtualIp);
     const known = {
         ...status,
+        virtualIp: holderMayLeave ? undefined : status.virtualIp,
         hosts: status.hosts.filter(({ paused }) => !paused), // the run has named them at its start
         unknownNodes: status.unknownNodes.filter(stays),
         unknownMembers: status.unknownMembers.filter(stays),
