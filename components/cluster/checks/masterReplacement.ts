@@ -3,7 +3,8 @@ import type { ClusterPlan } from "../../../config/clusterPlan";
 import { type ClusterConfig, clusterConfig } from "../../../config/schema/cluster";
 import { ConfigError } from "../../../config/validation/configError";
 import { hasNewInstance, type MachineFacts } from "../../machines/machineRecord";
-import { joinedMasters, leavingNodes, type PreviousCluster } from "../previousCluster";
+import { joinedMasters, leavingHosts, leavingNodes, type PreviousCluster } from "../previousCluster";
+import { someNames } from "../someNames";
 import { seeMachines } from "./machines";
 
 /** Existing masters apply these to the cluster, from which new ones read them. */
@@ -61,7 +62,17 @@ export function checkMasterReplacement(
     }
     const unchecked = `All masters are replaced, and nothing checks that the endpoint leads to the new ones. Add them in one run, and remove the old ones in the next. ${seeMachines}`;
     const warning = `All masters are replaced, and their local snapshots go with them. A new master takes one before they leave. ${seeMachines}`;
-    return [...(dedicated.length === 0 ? [unchecked] : []), ...(takesSnapshots(plan) ? [warning] : [])];
+    return [
+        ...(dedicated.length === 0 ? [unchecked] : leavingLoadBalancerWarnings(plan, previous)),
+        ...(takesSnapshots(plan) ? [warning] : []),
+    ];
+}
+
+/** A host that leaves has no step in this run, so it gets no new backends. */
+function leavingLoadBalancerWarnings(plan: ClusterPlan, previous: PreviousCluster): string[] {
+    const names = leavingHosts(plan, previous).flatMap(({ name, role }) => (role === "load-balancer" ? name : []));
+    const warning = `All masters are replaced, and a load balancer that leaves (${someNames(names)}) forwards only to the old ones, so requests can fail. Remove it in a separate run. ${seeMachines}`;
+    return names.length > 0 ? [warning] : [];
 }
 
 /** Whether the masters do. */

@@ -124,6 +124,14 @@ describe("nodes that leave", () => {
         assert.throws(() => check({ encryption: {} }, changed("lb")), /every load balancer gets a new disk/);
         assert.throws(() => check({ kubernetesVersion: "1.37.9" }), /kubernetesVersion: changes while all masters/);
     });
+
+    it("get a warning if they are all masters, and a load balancer leaves with them", () => {
+        const previous = previousWith(["m9"]);
+        const warnings = () => checkMasterReplacement(planCluster(smallCluster()), smallCluster(), previous, []).join();
+        assert.doesNotMatch(warnings(), /load balancer/);
+        previous.hosts.set("lb9", { name: "lb9", role: "load-balancer" });
+        assert.match(warnings(), /a load balancer that leaves \(lb9\) forwards only to the old ones/);
+    });
 });
 
 describe("clientAccess", () => {
