@@ -100,6 +100,8 @@ export class RunCheck {
         const successors = this.newcomers.filter((one) => roleOf(one) === roleOf(name));
         const unproven = successors.find((one) => !this.haveWorked.has(one));
         const forwards = ({ isOn, disk }) => isOn && disk.hasVirtualIp && disk.backends.includes(machine.address);
+        const stays = ({ address }) => file.loadBalancers.some(({ host }) => host === address);
+        const balancers = isMember ? cluster.machines.filter(forwards) : [];
         this.add(
             what !== "leaves" && `${name} ${what} before it has left the cluster`,
             unproven && `${name} ${what} before the new host ${unproven} works`,
@@ -107,7 +109,9 @@ export class RunCheck {
                 successors.length > 0 &&
                 objects.pods.some(isUnschedulable) &&
                 `${name} ${what} before the application runs on its successors`,
-            isMember && cluster.machines.some(forwards) && `${name} ${what} while a load balancer forwards to it`,
+            ...balancers.map(
+                (one) => `${name} ${what} while a ${stays(one) ? "" : "removed "}load balancer forwards to it`,
+            ),
         );
     }
 

@@ -16,9 +16,11 @@ const goesOn = { flags: ["--continue-on-error"] };
 /** Faults of the product that are not mended yet. The story of each must still fail. */
 export const openFaults: OpenFault[] = [
     {
-        title: "a load balancer that is replaced forwards to a master that leaves in the same run",
+        // It has no step in that run, and Pulumi deletes the master first. So only its health check takes the master out:
+        // cluster/virtualIp.test.ts shows that no request fails.
+        title: "a load balancer that is removed forwards to a master that leaves in the same run",
         story: [{ edits: ["removes m3", "replaces lb1 with lb4"] }, repeated],
-        pattern: /^m\d leaves while a load balancer forwards to it.*replaces lb1 with lb4/s,
+        pattern: /^m\d leaves while a removed load balancer forwards to it/,
     },
 ];
 
