@@ -126,7 +126,7 @@ describePart("load balancers with a virtual IP address", { hosts: ["m1", "w1"] }
         assert.deepEqual(cluster.stack.plan(), []);
     });
 
-    it("loses no request through the holder while a master leaves in the same run", async () => {
+    it("loses no request before the address moves, if its holder and a master leave in one run", async () => {
         const [holder] = await holders();
         const staying = balancers.filter((name) => name !== holder);
         await cluster.add("m2");
@@ -144,7 +144,8 @@ describePart("load balancers with a virtual IP address", { hosts: ["m1", "w1"] }
             brokenConnection,
         );
         const handOver = 1000 * Number((await cluster.lab.ssh(holder, `stat --format %.3W ${handOverLog}`)).stdout);
-        assert.ok(handOver > 0, "the file system does not tell when the hand-over began");
+        const left = await cluster.lab.ssh("m2", "stat --format %.3Y /var/log/kubeadm-ha/leave.log");
+        assert.ok(1000 * Number(left.stdout) < handOver, "m2 had not left when the hand-over began");
         const earlier = failures.filter((failure) => Date.parse(failure.split(" ")[0]) < handOver);
         assert.deepEqual(earlier, []);
         assert.deepEqual(await holders(), staying);

@@ -86,7 +86,7 @@ describe("a registry with its own CA, on a host that is prepared for kubeadm", f
         const { address } = lab.host("m1");
         return {
             ...dev,
-            // Its steps have the scripts on their stdin. For `command` the program sends them, but not under mocks.
+            // The plugin's steps have the scripts on stdin. For `command` the program sends them, but not under mocks.
             runner: "plugin",
             ssh: { privateKeyFile: join(lab.folder, "id_ed25519"), knownHosts: join(lab.folder, "known_hosts") },
             loadBalancer: undefined,

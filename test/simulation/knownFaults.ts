@@ -16,8 +16,8 @@ const goesOn = { flags: ["--continue-on-error"] };
 /** Faults of the product that are not mended yet. The story of each must still fail. */
 export const openFaults: OpenFault[] = [
     {
-        // It has no step in that run, and Pulumi deletes the master first. So only its health check takes the master out:
-        // cluster/virtualIp.test.ts shows that no request fails.
+        // It has no step in that run, and Pulumi deletes the master first. So only its health check takes the master out.
+        // That costs no request if a master stays (cluster/virtualIp.test.ts). If none does, the preview warns.
         title: "a load balancer that is removed forwards to a master that leaves in the same run",
         story: [{ edits: ["removes m3", "replaces lb1 with lb4"] }, repeated],
         pattern: /^m\d leaves while a removed load balancer forwards to it/,

@@ -71,7 +71,7 @@ export function checkMasterReplacement(
 /** A host that leaves has no step in this run, so it gets no new backends. */
 function leavingLoadBalancerWarnings(plan: ClusterPlan, previous: PreviousCluster): string[] {
     const names = leavingHosts(plan, previous).flatMap(({ name, role }) => (role === "load-balancer" ? name : []));
-    const warning = `All masters are replaced, and a load balancer that leaves (${someNames(names)}) forwards only to the old ones, so requests can fail. Remove it in a separate run. ${seeMachines}`;
+    const warning = `All masters are replaced, and load balancers that leave (${someNames(names)}) forward only to the old ones, so requests can fail. Change the load balancers in a separate run. ${seeMachines}`;
     return names.length > 0 ? [warning] : [];
 }
 

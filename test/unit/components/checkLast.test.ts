@@ -18,7 +18,7 @@ describe("the findings at the end of a run", () => {
             .map(({ words }) => words);
     const lb1 = { name: "lb1", role: "load-balancer" };
 
-    it("miss the virtual IP address only if no load balancer leaves, which may still have it", () => {
+    it("say that nobody has the virtual IP address, unless a load balancer leaves that may have it", () => {
         const hosts = [balancer("lb2", false)];
         assert.deepEqual(ofCluster(hosts, { name: "w1", role: "worker" }), [
             "no load balancer has the virtual IP address 192.0.2.100",

@@ -130,7 +130,7 @@ describe("nodes that leave", () => {
         const warnings = () => checkMasterReplacement(planCluster(smallCluster()), smallCluster(), previous, []).join();
         assert.doesNotMatch(warnings(), /load balancer/);
         previous.hosts.set("lb9", { name: "lb9", role: "load-balancer" });
-        assert.match(warnings(), /a load balancer that leaves \(lb9\) forwards only to the old ones/);
+        assert.match(warnings(), /load balancers that leave \(lb9\) forward only to the old ones/);
     });
 });
 
