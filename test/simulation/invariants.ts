@@ -56,8 +56,15 @@ export class RunCheck {
                 !this.newcomers.includes(name) &&
                 (nodeIn(objects, name)?.spec.unschedulable || cluster.machineOf(name)?.isRestarting),
         );
+        // No upgrade can keep the quorum of two members (docs/tested.md, "Known limits").
+        const upgradesOneOfTwo =
+            cluster.members.length === 2 &&
+            cluster.runningMembers().length === 1 &&
+            cluster.members.some(
+                (name) => cluster.machineOf(name)?.isRestarting && cluster.machineOf(name).disk.upgrade,
+            );
         const broken = [
-            !cluster.hasQuorum() && "etcd has lost its quorum",
+            !cluster.hasQuorum() && !upgradesOneOfTwo && "etcd has lost its quorum",
             cluster.hasQuorum() && !cluster.serves() && "the endpoint leads to no API server",
             out.length > 1 && `more workers are out than maxUnavailable: ${sorted(out.map(({ name }) => name))}`,
             !objects.pods.some(isReady) && noReplica,
