@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { AppliedConfig } from "../../components/cluster/clusterRecord";
 import { addressDigest, hasMoved } from "../../components/machines/machineRecord";
 import type { Connection } from "../../components/ssh/connection";
 import { shownHostKey } from "../../components/ssh/firstContact";
@@ -60,8 +61,31 @@ export function hostsInState(cluster: ClusterInState): ClusterHosts {
             `The state does not have the configuration of the cluster ${cluster.name}. Run 'pulumi up': it records it once the masters have joined.`,
         );
     }
-    const { config, masterCount, secrets } = cluster.applied;
-    rememberSecrets(secrets);
+    const planOf = ({ config, masterCount, secrets }: AppliedConfig): ClusterPlan => {
+        rememberSecrets(secrets);
+        return planCluster(config, masterCount, cluster.name);
+    };
+    const applied = planOf(cluster.applied);
     const hosts = new Map(hostsOf(cluster).map((host) => [host.name, host]));
-    return { plan: planCluster(config, masterCount, cluster.name), loginOf: (name) => hosts.get(name) };
+    return {
+        plan: cluster.newestConfig ? withLeavingHosts(planOf(cluster.newestConfig), applied) : applied,
+        loginOf: (name) => hosts.get(name),
+    };
+}
+
+/** After a replacement has stopped, the cluster has the new hosts and the old ones. */
+function withLeavingHosts(plan: ClusterPlan, former: ClusterPlan): ClusterPlan {
+    const { masters, workers, etcdHosts, loadBalancers, lost, lostLoadBalancers } = plan;
+    const listed = new Set(
+        [masters, workers, etcdHosts, loadBalancers, lost, lostLoadBalancers].flat().map(({ name }) => name),
+    );
+    const leaves = ({ name }: { name: string }): boolean => !listed.has(name);
+    return {
+        ...plan,
+        masters: [...masters, ...former.masters.filter(leaves)],
+        workers: [...workers, ...former.workers.filter(leaves)],
+        etcdHosts: [...etcdHosts, ...former.etcdHosts.filter(leaves)],
+        loadBalancers: [...loadBalancers, ...former.loadBalancers.filter(leaves)],
+        pools: { ...former.pools, ...plan.pools },
+    };
 }

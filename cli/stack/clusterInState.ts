@@ -45,6 +45,8 @@ export interface ClusterInState {
     snapshotKey?: string;
     /** The configuration of the last `pulumi up` in which all masters have joined. */
     applied?: AppliedConfig;
+    /** That of a run that removes nodes. It differs from `applied` if the run has stopped before they could leave. */
+    newestConfig?: AppliedConfig;
     /** Those that were trusted on first use. */
     hostKeys?: MachineRecord["hostKeys"];
     /** The records that have those keys, by the name of the host. */
@@ -117,6 +119,7 @@ export function clustersInState(exported: string): ClusterInState[] {
             const machines = recordsOf<MachineRecord>("machine", cluster, [...parts, ...(members ?? [])], resources);
             const pauses = recordsOf<PauseRecord>("paused", cluster, parts, resources);
             const hostKeys = machines.flatMap(([, record]) => Object.entries(record?.hostKeys ?? {}));
+            const newest = parts.find(({ type }) => type === foundingType)?.outputs?.newestConfig;
             const labels = labelsOf(parts.flatMap((part) => childrenOf(part.urn)));
             return {
                 ...(pauses.length > 0 && {
@@ -131,6 +134,7 @@ export function clustersInState(exported: string): ClusterInState[] {
                     snapshotKey: ageKey(Buffer.from(revealed(key) as string, "base64")).identity,
                 }),
                 ...(outputs?.applied !== undefined && { applied: revealed(outputs.applied) as AppliedConfig }),
+                ...(Boolean(newest) && { newestConfig: revealed(newest) as AppliedConfig }),
                 ...(parts.some(({ type }) => type === adoptionType) && { adopted: true }),
                 ...(parts.some((part) => hasStep(part, "check-etcd")) && { hasExternalEtcd: true }),
                 name: cluster,

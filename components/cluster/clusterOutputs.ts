@@ -65,20 +65,24 @@ export interface LastWork {
 /**
  * The record for the next run. It is known once the masters have joined, taints are changed, and nodes may leave. Settings that the
  * masters have refused must not become the ones that later runs insist on, and the run after a failure must still see which nodes
- * are new.
+ * are new. The commands need those nodes earlier, so this saves the configuration for them.
  */
 export function acceptedRecord(
-    { plan, checked }: Run,
+    { plan, checked, firstMaster, inputs }: Run,
     { joined, tainted, finished }: MasterSteps & LastWork,
 ): pulumi.Output<ClusterRecord> {
-    return pulumi.all(joined.all.map(({ urn }) => urn)).apply(async () => {
-        const { previous, nextRecord } = await checked;
+    const removesNodes = pulumi.all(joined.all.map(({ urn }) => urn)).apply(async () => {
+        const { previous } = await checked;
         await tainted;
         requireNoFailure();
-        if (leavingNodes(plan, previous).length > 0) {
+        return leavingNodes(plan, previous).length > 0;
+    });
+    firstMaster.saveNewestConfig(removesNodes.apply((removes) => (removes ? inputs.applied : undefined)));
+    return removesNodes.apply(async (removes) => {
+        if (removes) {
             await finished;
         }
-        return nextRecord;
+        return (await checked).nextRecord;
     });
 }
 

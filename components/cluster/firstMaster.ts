@@ -18,6 +18,7 @@ import { requireCluster } from "../pulumi/innerComponent";
 import { irreplaceable } from "../pulumi/irreplaceable";
 import type { StepInputs } from "../ssh/host";
 import type { HostStep } from "../ssh/hostStep";
+import type { AppliedConfig } from "./clusterRecord";
 
 export interface InitArgs {
     masters: JoiningMaster[];
@@ -58,7 +59,14 @@ export class FirstMaster extends pulumi.ComponentResource {
             { setting: "initMaster", chosen: plan.initMaster, first: first.name },
             child,
         );
-        this.registerOutputs({});
+    }
+
+    /**
+     * Saves the configuration for the commands in a run that removes nodes, where the cluster's outputs come only at the end. A
+     * resource for this would show in previews. Call it before any `await`, or the SDK registers empty outputs first.
+     */
+    saveNewestConfig(config: pulumi.Output<AppliedConfig | undefined>): void {
+        this.registerOutputs({ newestConfig: config.apply((known) => known && pulumi.secret(known)) });
     }
 
     /**

@@ -108,6 +108,24 @@ describePart(
             await cluster.isSettled();
         });
 
+        it("after a replacement has stopped, on the new node and on the old one", async () => {
+            cluster.apply(
+                deploymentOn("w1", 0).replace("tolerations:", "nodeSelector: { kubernetes.io/hostname: w1 }\n      $&"),
+            );
+            cluster.kubectl("rollout", "status", "deployment/on-w1", "--timeout=120s");
+            await cluster.lab.up(["w2"]);
+            cluster.upFails(cluster.hostsWith({ w1: null, w2: {} }), /No node has left/);
+            for (const name of ["w2", "w1"]) {
+                await on(name, "systemctl stop kubelet");
+                const { stdout, stderr } = cluster.stack.command("repair", name, "--yes");
+                assert.equal(await on(name, "systemctl is-active kubelet || true"), "active\n", stdout + stderr);
+            }
+            cluster.kubectl("delete", "deployment/on-w1");
+            cluster.up();
+            await followStatus();
+            await cluster.isSettled();
+        });
+
         it("after an interrupted round was taken back, beside which no repair runs", async () => {
             cluster.apply(deploymentOn("m1", 25));
             cluster.kubectl("rollout", "status", "deployment/on-m1", "--timeout=120s");

@@ -80,6 +80,10 @@ export const mendedFaults: Record<string, Story> = {
         { edits: ["pauses w2", "sets maxPods", "starts a patch round"] },
         { edits: ["ends all pauses"] },
     ],
+    "repair does not know the new node of a replacement that has stopped": [
+        { edits: ["replaces all workers"], trouble: "a step fails", at: "w2: leave has ended" },
+        takenBack,
+    ],
     "a taint is never set after a run with --target": [
         { edits: ["taints w2"], flags: ["--target", "**-w2-host**"] },
         repeated,

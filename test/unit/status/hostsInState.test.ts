@@ -1,0 +1,29 @@
+import { strict as assert } from "node:assert";
+import { hostsInState } from "../../../cli/stack/clusterHosts";
+import { placesOf } from "../../../components/hostFiles/places";
+import { smallCluster } from "../../support/configs/examples";
+
+describe("the hosts in the state of a replacement that has stopped", () => {
+    const worker = (number, more = {}) => ({ name: `w${number}`, host: `192.0.2.2${number}`, ...more });
+    const saved = (changes) => ({ config: smallCluster(changes), secrets: [] });
+    const workersOf = (before, after) => {
+        const parts = { masters: [], workers: [], loadBalancers: [], etcdHosts: [] };
+        const { plan } = hostsInState({ name: "prod", ...parts, applied: saved(before), newestConfig: saved(after) });
+        return placesOf(plan).flatMap(({ role, name, node }) => (role === "worker" ? `${[name, ...node.labels]}` : []));
+    };
+
+    it("are the new ones and the old ones, each with its latest settings", () => {
+        const before = {
+            pools: { old: { labels: { age: "old" } } },
+            workers: [worker(1, { pool: "old" }), worker(2, { labels: { gone: "yes" } })],
+        };
+        const [kept, added, leaving] = workersOf(before, { workers: [worker(2), worker(3)] });
+        assert.deepEqual([kept, added], ["w2", "w3"]);
+        assert.match(leaving, /^w1,.*age=old/);
+    });
+
+    it("lack one that this run has marked as lost", () => {
+        const after = { workers: [worker(2, { lost: true }), worker(3)] };
+        assert.deepEqual(workersOf({ workers: [worker(1), worker(2)] }, after), ["w3", "w1"]);
+    });
+});
