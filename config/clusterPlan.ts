@@ -160,6 +160,14 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string)
     };
 }
 
+/** The names of the cluster's hosts, including lost ones. Any other host leaves. */
+export function listedNames(plan: ClusterPlan): Set<string> {
+    const { masters, workers, etcdHosts, loadBalancers, lost, lostLoadBalancers } = plan;
+    return new Set(
+        [masters, workers, etcdHosts, loadBalancers, lost, lostLoadBalancers].flat().map(({ name }) => name),
+    );
+}
+
 function lostAmong(
     hosts: (NodeConfig | EtcdHostConfig)[],
     role: LostHostPlan["role"],

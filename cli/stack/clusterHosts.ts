@@ -5,7 +5,7 @@ import type { Connection } from "../../components/ssh/connection";
 import { shownHostKey } from "../../components/ssh/firstContact";
 import type { Login } from "../../components/ssh/runOnHosts";
 import { SshAccess } from "../../components/ssh/sshAccess";
-import { type ClusterPlan, planCluster } from "../../config/clusterPlan";
+import { type ClusterPlan, listedNames, planCluster } from "../../config/clusterPlan";
 import { readStack } from "../../config/stackConfig";
 import { rememberSecrets } from "../../config/validation/secrets";
 import { type ClusterInState, hostsOf } from "./clusterInState";
@@ -75,10 +75,8 @@ export function hostsInState(cluster: ClusterInState): ClusterHosts {
 
 /** After a replacement has stopped, the cluster has the new hosts and the old ones. */
 function withLeavingHosts(plan: ClusterPlan, former: ClusterPlan): ClusterPlan {
-    const { masters, workers, etcdHosts, loadBalancers, lost, lostLoadBalancers } = plan;
-    const listed = new Set(
-        [masters, workers, etcdHosts, loadBalancers, lost, lostLoadBalancers].flat().map(({ name }) => name),
-    );
+    const { masters, workers, etcdHosts, loadBalancers } = plan;
+    const listed = listedNames(plan);
     const leaves = ({ name }: { name: string }): boolean => !listed.has(name);
     return {
         ...plan,

@@ -1,5 +1,5 @@
 import { unwrapRpcSecret } from "@pulumi/pulumi/runtime/rpc";
-import type { ClusterPlan } from "../../config/clusterPlan";
+import { type ClusterPlan, listedNames } from "../../config/clusterPlan";
 import { activeWorkers } from "../../config/pools";
 import type { NodeConfig } from "../../config/schema/cluster";
 import { hostAndPortOf } from "../../config/schema/formats";
@@ -181,10 +181,7 @@ export function addedNodes(plan: ClusterPlan, { applied, joined }: PreviousClust
 
 /** The hosts that have joined or are load balancers, and are no longer in the configuration. */
 export function leavingHosts(plan: ClusterPlan, { hosts, joined }: PreviousCluster): PreviousHost[] {
-    const { masters, workers, etcdHosts, loadBalancers, lost, lostLoadBalancers } = plan;
-    const listed = new Set(
-        [masters, workers, etcdHosts, loadBalancers, lost, lostLoadBalancers].flat().map(({ name }) => name),
-    );
+    const listed = listedNames(plan);
     return [...hosts.values()].filter(
         ({ name, role }) => (role === "load-balancer" || joined.has(name)) && !listed.has(name),
     );
