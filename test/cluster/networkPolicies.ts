@@ -70,7 +70,7 @@ export function networkPolicies(suite: Mocha.Suite, addon: AddonInLab): void {
     suite.bail(true);
 
     const given = process.env.CNI_FOLDER ? resolve(process.env.CNI_FOLDER) : undefined;
-    const withImages = new Set<string>();
+    const imports = new Map<string, Promise<void>>();
     let folder: string;
     let cluster: LabCluster;
 
@@ -145,12 +145,14 @@ export function networkPolicies(suite: Mocha.Suite, addon: AddonInLab): void {
     async function upWith(workers: string[]): Promise<void> {
         const nodes = ["m1", ...workers];
         cluster.stack.configure({ cluster: configOf(cluster, addon, workers, given) });
-        cluster.stack.upOrThrow();
-        // Only now the hosts have containerd. The add-on's pods wait for their images.
-        for (const node of nodes.filter((name) => !withImages.has(name))) {
-            await importImages(cluster.lab, node, folder, addon.images);
-            withImages.add(node);
-        }
+        // The run waits for Ready nodes, so a host gets the images as soon as it has containerd.
+        const up = await cluster.stack.upWatched((said) => {
+            for (const node of nodes.filter((name) => !imports.has(name) && said.includes(`${name}: is prepared`))) {
+                imports.set(node, importImages(cluster.lab, node, folder, addon.images));
+            }
+        });
+        await Promise.all(imports.values());
+        assert.equal(up.status, 0, up.output);
         const agents = `daemonset/${networkAddons[addon.cni].agent.name}`;
         inSystem("wait", `--for=jsonpath={.status.numberReady}=${nodes.length}`, agents, "--timeout=300s");
         assert.deepEqual(cluster.readyNodes(), nodes);
