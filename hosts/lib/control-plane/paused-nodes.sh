@@ -15,8 +15,6 @@ readonly paused_nodes=/run/kubeadm-ha/paused-nodes
 # Of a pod template that leaves paused nodes out. It changes with the manifest.
 readonly pause_annotation=kubeadm-ha/beside-paused-nodes
 
-in_system() { kube --request-timeout=30s --namespace kube-system "$@"; }
-
 # update_kube_proxy_beside_paused MANIFEST
 update_kube_proxy_beside_paused() {
   local digest patch

@@ -24,6 +24,8 @@ replace_old_identity() {
 
 kube() { kubectl --kubeconfig "$(step_kubeconfig)" "$@"; }
 
+in_system() { kube --request-timeout=30s --namespace kube-system "$@"; }
+
 # kube_within SECONDS ARGUMENT…: runs kubectl commands that have no timeout option.
 kube_within() { timeout "$1" kubectl --kubeconfig "$(step_kubeconfig)" "${@:2}"; }
 
