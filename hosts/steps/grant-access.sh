@@ -11,7 +11,7 @@ set -euo pipefail
 . "$STEP_LIB/node/kubectl.sh"
 . /etc/kubeadm-ha/host.conf
 
-readonly rules=/run/kubeadm-ha/access.json
+readonly rules=/run/kubeadm-ha/access.json client_pem=/run/kubeadm-ha/admin.pem
 
 # Judges the wanted settings: `maintain` applies them only after this step.
 require_node_restriction() {
@@ -41,7 +41,15 @@ refuse_former_administrator() {
     || die "pki.administrator is ${wanted##*-}, but was ${present##*-}: a revoked kubeconfig would be valid again" "set it to ${present##*-} or more"
 }
 
-trap 'rm -f "$rules" && remove_stand_in && remove_identity' EXIT
+# Pulumi's Kubernetes plugin asks for the API's schema next, and gives up after 32 s. The API server builds each format at
+# the first request for it, and `kubectl get --raw` cannot ask for the plugin's.
+request_schema() {
+  (umask 077 && { identity_in "$admin_kubeconfig" certificate && identity_in "$admin_kubeconfig" key; } >"$client_pem")
+  run curl --silent --show-error --fail --max-time 60 --retry 2 --output /dev/null --cacert /etc/kubernetes/pki/ca.crt --cert "$client_pem" \
+    --header 'Accept: application/com.github.proto-openapi.spec.v2@v1.0+protobuf' "https://$ENDPOINT/openapi/v2"
+}
+
+trap 'rm -f "$rules" "$client_pem" && remove_stand_in && remove_identity' EXIT
 receive_files
 wait_for_api_server "$(step_kubeconfig)"
 administrators=$(kube --request-timeout=30s get clusterrolebinding kubeadm-ha:administrators --ignore-not-found --output 'jsonpath={.subjects[0].name}') \
@@ -50,7 +58,6 @@ refuse_former_administrator
 require_node_restriction
 # To validate a List, kubectl fetches the schema of the whole API, which a slow API server does not build in time.
 run kube --request-timeout=30s apply --validate=false --filename "$rules" || die "the cluster's access rules could not be written"
-# Pulumi's Kubernetes plugin asks for that schema next, and gives up after 32 s. It is built at the first request.
-within 180 kube --request-timeout=60s get --raw /openapi/v2 || true
+request_schema || true
 change_endpoint_of_cluster
 say "the rules for administrators and nodes are in place"

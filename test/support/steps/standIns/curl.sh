@@ -11,6 +11,10 @@ url=${*: -1}
 about_url "$url"
 case $url in
   file://*) if option output; then cp "${url#file://}" "$value"; else cat "${url#file://}"; fi ;;
+  */openapi/v2)
+    # Source: kube-openapi, pkg/handler/handler.go. Each format is built when it is first asked for.
+    if [[ $call == *'Accept: application/com.github.proto-openapi.spec.v2@v1.0+protobuf'* ]]; then : >"$cluster/protobuf-schema"; fi
+    ;;
   *"//${addresses[lb]}:6443/"*) if api_serves "$url"; then reply curl-ok; else reply curl-refused; fi ;;
   *:6443/readyz) component=kube-apiserver respond pod_runs api_server_serves ;;
   *:10248/healthz) respond kubelet_runs true ;;

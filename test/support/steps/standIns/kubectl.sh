@@ -89,7 +89,6 @@ fi
 
 case "${words[*]}" in
   'get --raw /readyz') reply api-ready ;;
-  'get --raw /openapi/v2') : >"$cluster/schema" ;;
   'get node '*) find_node "${words[2]}" && print_node ;;
   'get nodes') print_nodes ;;
   'cordon '* | 'drain '*) find_node "${words[1]}" && : >"$cluster/cordons/$name" ;;
