@@ -46,6 +46,7 @@ export const parts: Record<string, string[]> = {
     ],
     adoptionAndCas: ["adopt", "adoptContainerd", "adoptOthers", "externalCa", "externalCaExpired", "certificates"],
     features: ["addons", "secrets", "verify", "servingCertificates", "oidc", "defragment", "leadership", "cisProfile"],
+    ciliumOperations: ["nftables", "ciliumFromFlannel", "ciliumWithoutKubeProxy"],
 };
 
 /** Further names for `npm run test:long`, with their files. */
@@ -84,6 +85,8 @@ export const scenarios: Record<string, string> = {
         "[Machines in the same program](machines.md): host keys on first use, `ssh -D`, new disks with and without `instance`, and new machines for two masters and two workers under an application",
     applications:
         "A Deployment that starts slowly and has no disruption budget, in an upgrade, a round of reboots and the replacement of both workers. A network agent that does not return, and a webhook that refuses it",
+    threeMachines:
+        "[Three masters serve an application](serve-an-application.md) through Traefik and a virtual IP address: an upgrade, a round of reboots, a worker that joins and leaves, and a power cut on each machine",
     repair: "Deleted Nodes, changed files, a damaged etcd member, a new address, and runs that are taken back: each ends green by following what `status` and the errors print",
     editsByHand:
         "etcd's folder is moved and a key is added by hand on the only master. An update from 0.4.0, a pause, new settings and `repair` lose neither",
@@ -119,6 +122,8 @@ export const scenarios: Record<string, string> = {
     rhel: "Create, upgrade and destroy with dnf, firewalld and ufw, on hosts that [look like Rocky Linux](rhel.md)",
     calico: "[Calico](../CONTRIBUTING.md#calico-and-cilium), built from its source: policies across nodes, growth, leaving and joining again",
     cilium: "The same with Cilium, with and without kube-proxy",
+    ciliumOperations:
+        "Under an application, kube-proxy changes to `nftables`. flannel is replaced by Cilium, a Node is deleted, and a tunnel is down. Without kube-proxy: an agent that fails, an upgrade with a paused worker, reboots, a new endpoint, and the restore of a snapshot",
     dualStack: "Pods, Services and DNS in IPv4 and IPv6, SSH over IPv6, a reboot, and a worker that leaves",
     maintenanceWithCommands:
         "Patches and reboots with load balancers on the masters, an external etcd with dnf, and a host that returns too late",

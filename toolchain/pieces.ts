@@ -3,6 +3,7 @@ import { labRootfs } from "../lab/rootfs";
 import { sudoRs } from "../lab/sudoRs";
 import { labVmImage } from "../lab/vmImage";
 import { addons } from "./addons";
+import { cilium } from "./cilium/cilium";
 import { goPiece } from "./go";
 import { bundle, derivedBundles, earlierBundles } from "./kubernetes/bundle";
 import { conformanceSuite } from "./kubernetes/conformance/suite";
@@ -14,6 +15,7 @@ import { languages } from "./pulumi/languages";
 import { openstackPlugin } from "./pulumi/openstack";
 import { plugins } from "./pulumi/plugins";
 import { shfmt } from "./shfmt";
+import { traefik } from "./traefik";
 import { versitygw } from "./versitygw";
 
 /** Pieces that only the hosts of a lab run. */
@@ -32,8 +34,10 @@ export const pieces: Piece[] = [
     labVmImage,
     dnfRootfs,
     sudoRs,
+    traefik,
     versitygw,
     addons,
+    cilium,
     ...languages,
     openstackPlugin,
     goPiece,

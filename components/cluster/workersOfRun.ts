@@ -1,4 +1,4 @@
-import { activeWorkers } from "../../config/pools";
+import { activeWorkers, mastersForPods } from "../../config/pools";
 import { isBooting, type MachineFacts, nextRecord } from "../machines/machineRecord";
 import { stepResource } from "../pulumi/resourceNames";
 import type { WorkersOfRun } from "../workloads/returningWorkers";
@@ -22,6 +22,7 @@ export function workersOfRun(
     const active = activeWorkers(plan);
     return {
         active: active.map(({ name }) => name),
+        masters: mastersForPods(plan).map(({ name }) => name),
         takenOut: active.filter(({ name, drained }) => out.has(name) && !drained).map(({ name }) => name),
     };
 }

@@ -3,8 +3,15 @@ import type { Role } from "../hostFiles/hostSettings";
 import type { Place, WantedNode } from "../hostFiles/places";
 import type { FailedAt } from "../ssh/failure";
 import type { AskedHost } from "./askHosts";
+import { type PortStatus, portsOf } from "./forwardedPorts";
 import { type Difference, type HostAnswer, type NodeAnswer, parseAnswer, wordsOf } from "./hostAnswer";
-import { isKnownToFlannel, type NodeDifference, nodeDifferences } from "./nodeDifferences";
+import {
+    isKnownToFlannel,
+    isOutsidePodRange,
+    leavesNoNodeForPods,
+    type NodeDifference,
+    nodeDifferences,
+} from "./nodeDifferences";
 import { earliestCertificateEnd, type PauseStatus } from "./pausedHosts";
 import { type NetworkPart, type PodNetwork, podNetworkOf } from "./podNetwork";
 
@@ -29,6 +36,8 @@ export interface ClusterStatus {
     listsNodes: boolean;
     /** Whether one of them is Ready, also if the configuration does not have it. */
     hasReadyNode: boolean;
+    /** Set if no Node takes pods without a toleration once all have their configured taints. */
+    noNodeForPods?: true;
     /** Nodes of the cluster that the configuration does not have. */
     unknownNodes: string[];
     /** etcd members that the configuration does not have. */
@@ -64,6 +73,10 @@ export interface HostStatus {
     paused?: PauseStatus;
     /** Set if its pods have no network, because its Node was created again. */
     hasFormerPodNetwork?: true;
+    /** Set in its place with Cilium, whose pods keep their network until its agent restarts. */
+    hasFormerPodRange?: true;
+    /** Set if Cilium cannot open its tunnel to the other nodes. */
+    isTunnelDown?: true;
     /** systemd units that should run, and those that would not start at the next boot. */
     stoppedUnits: string[];
     disabledUnits: string[];
@@ -120,6 +133,8 @@ export interface LoadBalancerStatus {
     /** Whether a ready API server answers through this load balancer. */
     forwards: boolean;
     hasVirtualIp: boolean;
+    /** Those of `forward`; undefined if there are none. */
+    ports?: PortStatus[];
 }
 
 /** Of a host that was not asked, the status has only its Node. */
@@ -148,10 +163,11 @@ export function statusOf(
     const membersUnread =
         members.length === 0 &&
         answers.some(({ facts }) => facts.etcd_server_has_leader === "1" && facts["etcd-members"] === "");
-    const usesFlannel = typeof podNetwork === "object" && podNetwork.addon.name === "flannel";
+    const addon = typeof podNetwork === "object" ? podNetwork.addon.name : undefined;
     const ends = asked.flatMap((host) => (host.role === "master" && answerOf(host)?.facts["certificates-end"]) || []);
     const haveExpired = ends.some((end) => Number(end) * 1000 < now);
     const byName = new Map(nodes.map((node) => [node.name, node]));
+    const wanted = new Map(asked.flatMap(({ name, node }) => (node ? [[name, node] as const] : [])));
     return {
         stack,
         kubernetesVersion: plan.kubernetesVersion,
@@ -163,11 +179,12 @@ export function statusOf(
         ...(podNetwork && { podNetwork }),
         hosts: asked.map((host) => {
             const node = byName.get(host.name);
-            const status = hostStatusOf(host, node, members, usesFlannel);
+            const status = hostStatusOf(host, node, members, addon);
             return host.paused ? withPause(status, node, plan, lacks[host.name]) : status;
         }),
         listsNodes: nodes.length > 0 || answers.some(({ facts }) => facts.nodes === "listed"),
         hasReadyNode: nodes.some(({ conditions }) => conditions.includes("Ready")),
+        ...(nodes.length > 0 && leavesNoNodeForPods(nodes, wanted) && { noNodeForPods: true }),
         unknownMembers: members
             .map(({ name }) => name || "(without a name)")
             .filter((name) => !asked.some((host) => host.name === name)),
@@ -205,14 +222,14 @@ function hostStatusOf(
     host: KnownHost,
     node: NodeAnswer | undefined,
     members: Member[],
-    usesFlannel: boolean,
+    addon: string | undefined,
 ): HostStatus {
     const { name, role, address } = host;
     const answer = answerOf(host) ?? parseAnswer("");
     const { facts, troubles, nextBoot, faults, differences } = answer;
     const { "flannel-range": range, "bridge-range": bridge } = facts;
     const hasFormerPodNetwork =
-        usesFlannel && node && range && (!isKnownToFlannel(node) || (bridge || range) !== range);
+        addon === "flannel" && node && range && (!isKnownToFlannel(node) || (bridge || range) !== range);
     return {
         name,
         role,
@@ -235,10 +252,15 @@ function hostStatusOf(
                 down: wordsOf(facts["backends-down"]),
                 forwards: facts.forwards === "200",
                 hasVirtualIp: facts["virtual-ip"] === "yes",
+                ...(facts.ports && { ports: portsOf(facts) }),
             },
         }),
         ...(facts["certificates-end"] && { certificatesEnd: dateOf(facts["certificates-end"]) }),
         ...(hasFormerPodNetwork && { hasFormerPodNetwork: true }),
+        ...(addon === "cilium" &&
+            node &&
+            isOutsidePodRange(node, facts["cilium-address"]) && { hasFormerPodRange: true }),
+        ...(addon === "cilium" && facts["cilium-tunnel"] === "down" && { isTunnelDown: true }),
         stoppedUnits: wordsOf(facts.stopped),
         disabledUnits: wordsOf(facts.disabled),
         ...(wordsOf(facts.failing).length > 0 && { failingUnits: wordsOf(facts.failing) }),

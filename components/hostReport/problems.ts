@@ -11,6 +11,7 @@ import {
     networkParts,
 } from "./clusterStatus";
 import { type Finding, red, yellow } from "./finding";
+import { portProblems } from "./forwardedPorts";
 import { differenceInWords } from "./hostAnswer";
 import { type PauseStatus, pauseProblems } from "./pausedHosts";
 import { healthyMembers, lacksNode, repairOf } from "./repairs";
@@ -192,6 +193,22 @@ function reportedProblems(host: HostStatus, status: ClusterStatus, now: number):
         ...(host.hasFormerPodNetwork
             ? [red("its pods reach no other node, because its Node was deleted and created again", repair)]
             : []),
+        ...(host.isTunnelDown
+            ? [
+                  red(
+                      "its pods reach no other node, because Cilium's tunnel cilium_vxlan is down",
+                      "another link has its port, and 'ip link show type vxlan' on this host lists it. If that is flannel.1, remove flannel's file from /etc/cni/net.d and reboot this host; else delete the other link",
+                  ),
+              ]
+            : []),
+        ...(host.hasFormerPodRange
+            ? [
+                  yellow(
+                      "its pods have the addresses of its former Node, and lose their network when Cilium restarts",
+                      repair,
+                  ),
+              ]
+            : []),
         ...(node ? networkProblems(status, name) : []),
         ...apiServerProblems(host, status),
         ...(host.endpointReady === false && status.endpointReady
@@ -206,6 +223,7 @@ function reportedProblems(host: HostStatus, status: ClusterStatus, now: number):
         ...(loadBalancer
             ? [...backendProblems(loadBalancer, status), ...forwardingProblems(host, loadBalancer, status)]
             : []),
+        ...portProblems(loadBalancer?.ports),
         ...expiry("a certificate", certificatesEnd, notice.certificates, now, "run 'pulumi up'"),
         ...host.differences.map((one) => yellow(differenceInWords(one), adviceOn.changeByHand(one, name, status))),
         ...(reboot

@@ -17,7 +17,7 @@ readonly addon_cni_files=(10-flannel.conflist 10-calico.conflist 05-cilium.confl
 readonly addon_files=(
   /run/flannel /var/lib/cni/{flannel,networks/cbr0}
   /etc/cni/net.d/calico-kubeconfig /opt/cni/bin/{calico,calico-ipam} /run/calico /var/lib/calico /var/log/calico
-  /opt/cni/bin/cilium-cni /run/cilium
+  /etc/sysctl.d/99-zzz-override_cilium.conf /opt/cni/bin/cilium-cni /run/cilium
 )
 # NAMESPACE/KIND/NAME
 readonly addon_workloads=(
@@ -28,6 +28,20 @@ readonly addon_workloads=(
 
 # flannel writes it when it starts: FLANNEL_SUBNET is the address of the node's bridge, with its range.
 readonly flannel_subnet=/run/flannel/subnet.env
+# Cilium's agent writes it when it starts. Source: cilium/cilium, pkg/option/config.go (StoreInFile)
+readonly cilium_settings=/run/cilium/state/agent-runtime-config.json
+
+# These agents read the range of their Node only when they start.
+agent_has_read_node() { [[ -e $flannel_subnet || -e $cilium_settings ]]; }
+
+# Cilium's agent is ready even if it cannot open its tunnel, whose port is also flannel's.
+cilium_tunnel_is_down() { [[ $(ip link show cilium_vxlan 2>/dev/null) == *'state DOWN'* ]]; }
+
+# Prints the agent's own address, if that comes from the range of its Node.
+cilium_address() {
+  grep -qs '"IPAM": "kubernetes"' "$cilium_settings" && grep -q '"LocalRouterIPv4": ""' "$cilium_settings" || return 0
+  ip -4 -oneline address show cilium_host 2>/dev/null | awk -F '[ /]+' '{ print $4; exit }'
+}
 
 remove_pod_links() {
   local link

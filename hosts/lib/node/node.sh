@@ -39,13 +39,14 @@ create_missing_node() {
 
 register_again() {
   say "the cluster has no Node $NODE_NAME any more: restarts kubelet, which creates it"
-  if [ -e "$flannel_subnet" ]; then restart_pod_network; else run systemctl restart kubelet; fi
+  if agent_has_read_node; then restart_pod_network; else run systemctl restart kubelet; fi
   wait_until 120 "kubelet has registered the Node" is_registered
   [ ! -e "$drained_marker" ] || run kubectl --kubeconfig "$kubelet_kubeconfig" cordon "$NODE_NAME" || die "the node could not be cordoned again"
 }
 
 # A new Node has another range of pod addresses, and no annotations. flannel reads the one and writes the others only when it
-# starts, and its bridge keeps the former range. The control plane keeps running.
+# starts, and its bridge keeps the former range. Cilium takes the new range at its next start, and drops the pods that have
+# other addresses. The control plane keeps running.
 # Source: flannel, pkg/subnet/kube/kube.go (AcquireLease); containernetworking/plugins, bridge.go (ensureAddr)
 restart_pod_network() {
   local pod pods kept

@@ -97,6 +97,27 @@ describe("patches of a host", function () {
             assert.equal(host.read("calls"), "");
         });
 
+        for (const isTaken of [true, false]) {
+            it(`hold new connections to applications back until the address has ${isTaken ? "moved" : "stayed"}`, () => {
+                host.write("etc/kubeadm-ha/forward.conf", "");
+                const script = `peer_leads_to_cluster() { true; }; nft() { echo "nft \${1%% *}" >>calls; }
+                    ss() { echo "ss $1" >>calls; }; accepts_connections() { echo taken? >>calls; ${isTaken}; }; give_up_address`;
+                assert.equal(run(script).status, isTaken ? 0 : 1);
+                assert.match(
+                    host.read("calls"),
+                    /^nft table\nss --no-header\nstop .*\nstop kubeadm-ha-virtual-ip\n.*\n(taken\?\n)+nft delete\n/,
+                );
+            });
+        }
+
+        it("hold no connection to the API back, because a killed step leaves its rule", () => {
+            host.write("etc/kubeadm-ha/forward.conf", "");
+            const programs = 'ss() { :; }; nft() { echo "$*" >>calls; }; iptables() { echo "$*" >>calls; }';
+            const finish = "finish_application_requests 127.0.0.9 8443";
+            assert.equal(run(`${programs}; ${finish}; command() { false; }; ${finish}`).status, 0);
+            assert.match(host.read("calls"), /^table .* tcp dport != 8443 .*\n--wait .* ! --dport 8443 .*\n$/);
+        });
+
         it("are refused if no other one takes the address, which then comes back", () => {
             const script = "peer_leads_to_cluster() { true; }; accepts_connections() { false; }; give_up_address";
             assert.equal(run(script).status, 1);

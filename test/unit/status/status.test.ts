@@ -81,6 +81,25 @@ describe("status of a cluster", () => {
         assert.match(problemsOf(status).get("lb")?.[0].advice ?? "", /^run 'pulumi up'/);
     });
 
+    it("shows the working backends of each forwarded port, and a port without any as yellow", () => {
+        const lb = answer(
+            "fact\tforwards\t200",
+            "fact\tbackends\tm1:6443",
+            "fact\tport-backends\t80/m1/standby 80/w1/active 8080/m1/standby",
+            "fact\tports\t80 443 8080",
+        );
+        const [status, problems] = examined({ lb, m1: master(1), m2: master(0), m3: master(0), w1: "is off" });
+        assert.deepEqual(inWords(status, problems).match(/^Port .*/gm), [
+            "Port 80: w1, m1 (standby)",
+            "Port 443: no working backend",
+            "Port 8080: m1 (standby)",
+        ]);
+        assert.deepEqual(
+            problems.get("lb").map(({ level, words }) => `${level}: ${words}`),
+            ["yellow: port 443 has no working backend"],
+        );
+    });
+
     it("warns of what the next boot would break", () => {
         const w1 = answer("fact\tmembership\tjoined", "yellow\tswap comes back\tdisable it");
         const [status] = examined({ lb: balancer, m1: master(1), m2: master(0), m3: master(0), w1 });
@@ -226,6 +245,35 @@ describe("status of a cluster", () => {
                 planned(statusWith({}, [...listed.slice(0, 2), m3, listed[3]])),
                 /role of a master\n.*the taint node-role.*cannot repair.*'kubectl taint node m3 mine:NoSchedule-'.*'kubectl uncordon m3'/s,
             );
+        });
+
+        it("warns before it taints the last nodes that take pods", () => {
+            const untainted = (changes, ...more) => {
+                const m1 = healthy(node("m1"), node("m2"), node("m3"), ...more);
+                const hosts = { lb: answer(joined), m1, m2: healthy(), m3: healthy(), w1: answer(joined) };
+                const [status, problems] = examined(hosts, changes);
+                return `${problems.get("m1")[0].advice}\n${planned(status)}`;
+            };
+            const warning = /only if your pods tolerate.*Warning: .*no node for pods.* m1, m2, m3, .*'taints: \[\]'/s;
+            assert.match(untainted({ workers: [] }), warning);
+            assert.match(untainted({}, node("w1", "mine:NoSchedule")), warning);
+            assert.doesNotMatch(untainted({}, node("w1")), /tolerat/);
+            assert.doesNotMatch(untainted({ workers: [] }, node("unlisted")), /tolerat/);
+        });
+
+        it("lets load balancers use a master that takes pods, unless the user has excluded it", () => {
+            const label = "node.kubernetes.io/exclude-from-external-load-balancers";
+            const removes = (managers: string, ofEntry: object) => {
+                const masters = smallCluster().masters.map((master) => ({ ...master, ...ofEntry }));
+                const m1 = healthy(node("m1"), `node-detail\tm1\t\t\t\t\t${managers}`, ...listed.slice(1));
+                const hosts = { lb: answer(joined), m1, m2: healthy(), m3: healthy(), w1: answer(joined) };
+                return planned(examined(hosts, { masters })[0]).includes(`m1:\n  removes the label ${label}`);
+            };
+            assert.ok(removes("kubeadm ", { taints: [] }));
+            assert.ok(!removes("kubeadm ", {}));
+            assert.ok(!removes("kubeadm ", { taints: [], labels: { [label]: "" } }));
+            assert.ok(!removes("kubectl-label ", { taints: [] }));
+            assert.ok(!removes("", { taints: [] }));
         });
 
         it("rebuilds a member only by name, with a quorum, and on a fit host", () => {
