@@ -84,7 +84,7 @@ export const clusterConfig = z.strictObject({
         .meta({ examples: ["m2"] })
         .optional()
         .describe(
-            "Master that runs `kubeadm init`. Default: the first of `masters` when the stack is created; the state records it. Set it in two cases only, and remove it afterwards. First case: that host will not come back, and the cluster does not exist yet. Switch that host off or reset it first; if it is broken, also set `lost: true` on it. Second case: an error tells you to set a running master.",
+            "Master that runs `kubeadm init`. Default: the first of `masters` when the stack is created. Set it only to replace that host before the cluster exists, or if an error tells you to (docs/once.md).",
         ),
     workers: z
         .array(node)

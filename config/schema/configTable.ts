@@ -20,8 +20,8 @@ interface Row {
     place: string;
     /** The value that selects this variant of a setting, in Markdown. */
     choice: string;
-    /** The columns "default", "change" and "description". */
-    cells: string;
+    /** With the default, and what a change does. */
+    description: string;
 }
 
 /** Masters and workers share one schema, but only a worker may have these settings. */
@@ -31,8 +31,8 @@ const onlyOfWorkers = /^(masters|workers)\[\]\.(pool|paused)$/;
 export function configTable(): string {
     const schema = z.toJSONSchema(clusterConfig, { io: "input" }) as JsonSchema;
     const rows = rowsOf(schema, "").filter(({ place }) => isListed(place));
-    const lines = withoutRepeats(rows).map(({ place, choice, cells }) => `| \`${place}\`${choice} | ${cells} |`);
-    return ["| setting | default | change | description |", "|---|---|---|---|", ...lines].join("\n");
+    const lines = withoutRepeats(rows).map((row) => `| \`${row.place}\`${row.choice} | ${row.description} |`);
+    return ["| setting | description |", "|---|---|", ...lines].join("\n");
 }
 
 /** A worker's other settings are listed for masters. */
@@ -43,7 +43,7 @@ function isListed(place: string): boolean {
 /** Leaves out each row that equals one of an earlier group. The row of its own group refers to that one. */
 function withoutRepeats(rows: Row[]): Row[] {
     const originalOf = (row: Row): Row =>
-        rows.find(({ place, cells }) => cells === row.cells && keyOf(place) === keyOf(row.place)) as Row;
+        rows.find((one) => one.description === row.description && keyOf(one.place) === keyOf(row.place)) as Row;
     const repeats = rows.filter((row) => originalOf(row) !== row);
     return rows
         .filter((row) => !repeats.includes(row))
@@ -54,7 +54,7 @@ function withoutRepeats(rows: Row[]): Row[] {
                 keys.set(group, [...(keys.get(group) ?? []), `\`${keyOf(repeat.place)}\``]);
             }
             const references = [...keys].map(([group, names]) => `Also, as in \`${group}\`: ${names.join(", ")}.`);
-            return { ...row, cells: [row.cells, ...references].join(" ") };
+            return { ...row, description: [row.description, ...references].join(" ") };
         });
 }
 
@@ -87,11 +87,16 @@ function rowsBelow(schema: JsonSchema, place: string): Row[] {
 }
 
 function row(place: string, schema: JsonSchema, required: boolean): Row {
-    const standard =
-        schema.default === undefined || isEmpty(schema.default) ? "" : `\`${JSON.stringify(schema.default)}\``;
+    const hasDefault = schema.default !== undefined && !isEmpty(schema.default);
     const choice = schema.const === undefined ? "" : ` = \`${String(schema.const)}\``;
-    const cells = `${required && !choice ? "required" : standard} | ${marksOf(place)} | ${schema.description}`;
-    return { place, choice, cells };
+    const marks = marksOf(place);
+    const sentences = [
+        required && !choice && "Required.",
+        schema.description,
+        hasDefault && `Default: \`${JSON.stringify(schema.default)}\`.`,
+        marks && `**(${marks})**`,
+    ];
+    return { place, choice, description: sentences.filter(Boolean).join(" ") };
 }
 
 /** Empty for a setting that is rolled out. The fields of kubeadm's ClusterConfiguration have no rows, so its own row names the others. */

@@ -24,7 +24,7 @@ export const encryption = z.strictObject({
         .enum(["read", "write", "decrypt"])
         .optional()
         .describe(
-            "Phase of a rotation. `read` creates the next key, and API servers can read with it. `write` encrypts everything with the next key. Then remove `rotate` and add 1 to `generation`: the previous key is no longer used. `decrypt` writes everything in plain text. Then set `encryption: false`.",
+            "Phase of a key rotation: `read`, then `write`. `decrypt` prepares for `encryption: false` (docs/operations/encryption.md).",
         ),
 });
 

@@ -33,7 +33,7 @@ export const etcd = z.discriminatedUnion("topology", [
             .meta({ examples: ["e2"] })
             .optional()
             .describe(
-                "Host of the first member. Default: the first of `hosts` when the stack is created; the state records it. Set it in two cases only, and remove it afterwards. First case: that host will not come back, and etcd does not exist yet. Switch that host off or reset it first. Second case: an error tells you to set a running member.",
+                "Host of the first member. Default: the first of `hosts` when the stack is created. Set it only in the cases of `initMaster` (docs/once.md).",
             ),
         version: imageTag
             .optional()

@@ -13,7 +13,7 @@ export const pki = z.strictObject({
         .enum(["trust", "sign"])
         .optional()
         .describe(
-            "Phase of a rotation. `trust` creates the next generation, and the cluster trusts both. `sign` signs everything with the next generation. Then remove `rotate` and add 1 to `generation`: the cluster no longer trusts the old one.",
+            "Phase of a rotation: with `trust`, the cluster trusts the next generation too, and with `sign`, it uses it (docs/operations/ca-rotation.md).",
         ),
     administrator: z
         .int()
@@ -48,6 +48,6 @@ export const certificates = z.strictObject({
         .min(0)
         .default(60)
         .describe(
-            "`pulumi up` and `pulumi preview` warn this many days before a master's certificate or a CA expires. Masters' certificates are valid for a year, or for certificateValidityPeriod.",
+            "`pulumi up` and `pulumi preview` warn this many days before the certificate of a master or of a CA expires.",
         ),
 });
