@@ -94,11 +94,11 @@ export function resultTable(results: LongTest[]): string {
         const none = needInternet.includes(name) ? "not run: needs the internet" : "none recorded";
         return `| \`${name}\` | ${scenario} | ${result ? formatResult(result) : `${none} | |`} |`;
     });
-    return ["| name | scenario | result | writes | time |", "|---|---|---|---|---|", ...rows].join("\n");
+    return ["| name | scenario | tests passed | writes | minutes |", "|---|---|---|---|---|", ...rows].join("\n");
 }
 
 function formatResult({ passed, failed, writes, minutes }: LongTest): string {
-    return `${passed} passed${failed > 0 ? `, **${failed} failed**` : ""} | ${writes || "–"} | ${minutes} min`;
+    return `${passed}${failed > 0 ? `, **${failed} failed**` : ""} | ${writes || "–"} | ${minutes}`;
 }
 
 function record(result: LongTest): void {

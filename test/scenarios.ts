@@ -76,11 +76,11 @@ export const scenarios: Record<string, string> = {
     externalEtcd:
         "With the plugin: upgrade Kubernetes and etcd, defragment, renew certificates, use your own etcd, patch hosts, lose all masters or members, add and replace members, lose the state, and rotate the CAs",
     loadBalancers:
-        "Failovers of a virtual IP address, HAProxy, changes of the endpoint, patches and reboots, a lost state, an upgrade with load balancers on the masters, and changes by hand",
+        "Failovers, HAProxy, new endpoints, patches and reboots, a lost state, an upgrade with load balancers on the masters, and manual changes",
     adoptionAndCas:
         "Adopt clusters of one to three masters, with containerd 1.7 and with interruptions, and undo it. Your own CAs: growth, renewal, an upgrade and a recovery. Certificates that have expired on all hosts",
     features:
-        "Add-ons and `cloudProvider`, no leaked secret, a revoked worker, what `verify` finds, kubelets' serving certificates, `oidc` with a real issuer, a full etcd, moves of etcd's leadership, and `profile: cis`",
+        "Add-ons, `cloudProvider`, secrets, a revoked worker, `verify`, kubelets' serving certificates, `oidc`, a full etcd, moves of etcd's leadership, and `profile: cis`",
     machines:
         "[Machines in the same program](machines.md): host keys on first use, `ssh -D`, new disks with and without `instance`, and new machines for two masters and two workers under an application",
     applications:
@@ -101,7 +101,7 @@ export const scenarios: Record<string, string> = {
     updateWithPlugin: "Update a cluster with `runner: plugin` and an application from the last release",
     updateThreeMasters: "The same with `runner: command` and three masters",
     realAddons: "metrics-server, cert-manager and Prometheus, as the docs describe them",
-    hosts: "Hosts with different networks, shells and SSH settings, a proxy, and Debian 13. A worker with remains of k3s, old kubelet arguments and an expired certificate joins, and is upgraded and repaired, with kube-proxy's mode `nftables`",
+    hosts: "Hosts with different networks, shells and SSH settings, a proxy, and Debian 13. A worker with remains of k3s and an expired certificate joins, and is upgraded and repaired",
     virtualMachine:
         "A worker with its own kernel, cgroup v2, AppArmor and swap: join, reboot, power cut, leave. A lab host inside it",
     virtualMaster: "The only master on such a machine: create, change the API server, take a snapshot, reboot",

@@ -86,32 +86,20 @@ Each test causes one fault while \`pulumi up\` changes a cluster in [the lab](la
 1. The fault happens at one point of the operation. Points are the commands of the steps and the phases of kubeadm.
 2. If the fault needs a person, the test does that work: it switches a host on, or connects a network.
 3. One \`pulumi up --yes\` repairs the cluster.
-4. The state, the hosts and the cluster are compared with those of a run without a fault. Nodes that stay may also have regular snapshots, and files of earlier operations.
+4. The state, the hosts and the cluster are compared with those of a run without a fault.
 
-A series interrupts one operation several times. Each \`pulumi up\` is interrupted at the first point that is new. The last one
-is not interrupted, and repairs everything.
-
-With "unwritten files empty", a host that loses power also loses what its file system has not written yet, as on a real disk
-(\`lab/host/pull-plug.sh\`). With "power lost" alone, it keeps that data.
-
-Changes of the clock are not tested, because the lab's hosts share the clock of the machine. No \`pulumi up\` can repair a quorum that is
-lost for good: see [Recovery](recovery.md).
+Some tests interrupt several runs in a row before the repair. With "unwritten files empty", a host that loses power also loses what its file system
+has not written yet. Changes of the clock are not tested, because the lab's hosts share one clock.
 
 ## Run them
 
-| command | what it does |
-|---|---|
-| \`npm run test:long -- faults\` | Runs a fixed sample on a cluster ([result](tested.md#long-tests)). |
-| \`npm run test:faults\` | Runs the tests that have no result for the present code, which takes hours to days. You can stop it and continue later. \`--again\` repeats the others, too. \`--list\` names them. To find the points, the first run builds the previous Kubernetes version and runs each operation on a lab cluster, also with \`--list\`. |
-| \`npm run test:faults -- --report\` | Writes this page. |
+\`npm run test:faults\` runs the tests that have no result for the present code, which takes hours to days. You can stop it and continue later.
+To find the points, its first run builds the previous Kubernetes version and runs each operation on a lab cluster, even with \`--list\`.
 
 ## Results
 
 The results are a sample of the many thousands of combinations of fault and point. \`--seed NUMBER --cells NUMBER\` draws such a sample.
-The table counts only the repairs by the version that was tested last. **A result says nothing about later changes of the steps.**
-\`npm run test:stale\` lists \`test:faults\` if the code has changed since.
-[results.jsonl](../test/faults/results.jsonl) has the version, the point and the time of the repair for each one.
-It also has the points that a run did not reach. No fault happened there, so they do not count.
+The table counts only the version that was tested last, which [results.jsonl](../test/faults/results.jsonl) names. **It says nothing about later changes of the steps.**
 
 ${count("ok")} faults were repaired, ${count("wrong")} were not.
 

@@ -45,7 +45,7 @@ function sectionOf(command: Command, shared: Map<string, string[]>): string {
     const table = ["| argument | description |", "|---|---|", ...rows];
     return [
         `## ${command.name()}`,
-        `\`npx kubeadm-ha ${command.name()} ${command.usage()}\``,
+        ...(command.registeredArguments.length > 0 ? [`\`npx kubeadm-ha ${command.name()} ${command.usage()}\``] : []),
         command.description().replaceAll(/docs\/([\w/-]+\.md)/g, "[$1]($1)"),
         table.join("\n"),
     ].join("\n\n");
