@@ -1,4 +1,4 @@
-import type * as pulumi from "@pulumi/pulumi";
+import * as pulumi from "@pulumi/pulumi";
 import { addonSettings } from "../hostFiles/kubeadmConfiguration";
 import { pausedNodesFile } from "../hostFiles/pausedNodes";
 import { shortDigest } from "../hostFiles/shortDigest";
@@ -12,7 +12,7 @@ import type { HostStep } from "../ssh/hostStep";
  * @param workersPrepared they bring the images of a bundle. As dependencies, they would change this step with each new worker
  */
 export function updateKubeadmAddons(
-    { plan, on, after }: ClusterStepArgs,
+    { plan, on, after, revertedRollbacks }: ClusterStepArgs,
     workersPrepared: pulumi.Resource[],
     opts: pulumi.CustomResourceOptions,
 ): HostStep[] {
@@ -21,7 +21,7 @@ export function updateKubeadmAddons(
     }
     const inputs = {
         args: [plan.kubernetesVersion, shortDigest(addonSettings(plan))],
-        files: pausedNodesFile(plan),
+        files: pulumi.output(revertedRollbacks ?? []).apply((reverted) => [...pausedNodesFile(plan), ...reverted]),
         // An adopted cluster gets this step when it becomes managed, and its add-ons may differ then.
         updatesOnCreate: plan.adoption !== undefined,
     };

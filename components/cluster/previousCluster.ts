@@ -56,6 +56,7 @@ export interface PreviousCluster {
     stashes: string[];
     /** The values of `upgrade.rollBackFrom` that have been used. */
     rollbacks: string[];
+    rollbackAttempts: RollbackAttempts;
     taints?: TaintRecord;
     steps: StepInState[];
     /** The stdout of its commands, by their names. */
@@ -89,6 +90,14 @@ export interface ChangeRecord {
     takenOut?: string[];
     /** Those of the last complete run before it, which each node has at least. */
     from?: Foundations;
+}
+
+/** Is saved before a rollback changes a node. */
+export interface RollbackAttempts {
+    /** The version that the last rollback has begun to leave, until the stack has that or a newer one again. */
+    begunFrom?: string;
+    /** How often the stack has returned to such a version. */
+    reverted: number;
 }
 
 export interface TaintRecord {
@@ -158,6 +167,7 @@ export function previousCluster(state: ResourceOutputs, cluster: string, id?: st
         outputs: new Map([...steps, ...stashes.values()].map((one) => [one.name, one.outputs])),
         stashes: [...stashes.keys()],
         rollbacks: (stashed("rollbacks") as string | undefined)?.split(" ") ?? [],
+        rollbackAttempts: (stashed("rollback-attempts") as RollbackAttempts | undefined) ?? { reverted: 0 },
         taints: taints && { ...taints, applied: Number(stashed("taints-applied") ?? 0) },
         steps: steps.map(({ type, name, outputs }) => ({ type, name, outputs, attempt: attemptOf(name) })),
         reports: new Map(commands.map(({ name, outputs }) => [name, String(outputs.stdout ?? "")])),

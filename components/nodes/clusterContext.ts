@@ -1,5 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
+import type { DeliveredFile } from "../hostFiles/delivery";
 import type { Machine } from "../machines/machine";
 import type { Pki } from "../pki/pki";
 import { Host, type HostArgs } from "../ssh/host";
@@ -30,6 +31,8 @@ export interface ClusterContext {
     gates: UpgradeGates;
     waits: RolloutWaits;
     repairs: Repairs;
+    /** For the steps that change the version of Kubernetes. Default: none. */
+    revertedRollbacks?: pulumi.Output<DeliveredFile[]>;
     /** By the name of the host. Default: none. */
     machines?: Map<string, Machine>;
     /** The API servers' file with the keys for data in etcd, a secret. Default: no encryption. */
@@ -37,7 +40,7 @@ export interface ClusterContext {
 }
 
 /** A step that changes the whole cluster. It runs on one master. */
-export interface ClusterStepArgs extends Pick<ClusterContext, "cluster" | "plan" | "pki"> {
+export interface ClusterStepArgs extends Pick<ClusterContext, "cluster" | "plan" | "pki" | "revertedRollbacks"> {
     on: { host: Host; prepared: HostStep };
     after: pulumi.Input<pulumi.Resource>[];
 }

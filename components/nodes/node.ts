@@ -155,7 +155,7 @@ export abstract class ClusterNode extends NodeComponent {
     }
 
     private maintainFiles(): pulumi.Output<DeliveredFile[]> {
-        const { plan, host, pki } = this.args;
+        const { plan, host, pki, revertedRollbacks } = this.args;
         const upgrade = {
             path: "/run/kubeadm-ha/upgrade.yaml",
             mode: "0644",
@@ -167,14 +167,16 @@ export abstract class ClusterNode extends NodeComponent {
                 pki.renewalClock.until,
                 pki.identities.servingFiles(host),
                 this.kind.maintainFiles ?? [],
+                revertedRollbacks ?? [],
             ])
-            .apply(([cluster, until, serving, more]) => [
+            .apply(([cluster, until, serving, more, reverted]) => [
                 cluster,
                 upgrade,
                 certificatesUntilFile(until),
                 registryCasDigest(plan),
                 ...serving,
                 ...more,
+                ...reverted,
             ]);
         return this.withIdentity(files);
     }

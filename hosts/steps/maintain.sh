@@ -111,6 +111,8 @@ follow_containerd_settings
 if [ "$ROLE" = master ]; then
   maintain_control_plane
   forget_unused_encryption
+  # The master that has begun the rollback may be lost.
+  if [ -e /run/kubeadm-ha/reverted-rollbacks ]; then end_etcd_downgrade; fi
 fi
 # On adopted nodes, these stay as they are.
 if [ "${ADOPTED:-no}" != yes ]; then

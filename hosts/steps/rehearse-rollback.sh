@@ -21,7 +21,7 @@ set -euo pipefail
 readonly older=$1 accepted_losses=/run/kubeadm-ha/accepted-losses
 # etcd's member can only write to its own folder.
 readonly saved_snapshot=/var/lib/etcd/.snapshot
-readonly or_stay="Nothing has changed: to stay with the present version, undo the edit of the stack file"
+readonly or_stay="The rehearsal has changed nothing. To stay with the present version, undo the edit of the stack file"
 
 end_rehearsal() {
   rm -f "$saved_snapshot" "$saved_snapshot.part"

@@ -90,4 +90,23 @@ describe("a rollback, with the engine", function () {
         configure("1.36.3", { rollBackFrom: "1.37.2" });
         assert.throws(() => cluster.stack.planAsDiff(), /rollBackFrom is left over/);
     });
+
+    it("runs the steps of all nodes when an unfinished rollback is reverted, which uses the setting up", () => {
+        for (const upgrade of [{}, { rollBackFrom: "1.37.2" }]) {
+            configure("1.37.2", upgrade);
+            cluster.stack.upOrThrow("--skip-preview");
+        }
+        // The state then has no trace of a node's step, as after a killed engine.
+        cluster.hosts.runWith("cat >/dev/null; case $SSH_ORIGINAL_COMMAND in *begin-rollback*) exit 1 ;; esac");
+        configure("1.36.3", { rollBackFrom: "1.37.2" });
+        assert.match(up().output, /The rollback stops/);
+        cluster.hosts.thaw();
+
+        configure("1.37.2");
+        const { output, steps } = up();
+        assert.deepEqual(steps, ["m1 maintain", "m1 follow-addons", "w1 maintain", "w2 maintain"], output);
+        assert.deepEqual(cluster.stack.plan(), []);
+        configure("1.36.3", { rollBackFrom: "1.37.2" });
+        assert.throws(() => cluster.stack.planAsDiff(), /rollBackFrom is left over/);
+    });
 });

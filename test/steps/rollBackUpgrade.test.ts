@@ -1,4 +1,5 @@
 import { strict as assert } from "node:assert";
+import { deliver, listFile } from "../../components/hostFiles/delivery";
 import { assertConsistsOf, assertRefused, assertRuns } from "../support/steps/checks";
 import type { Cluster } from "../support/steps/cluster";
 import { stacked, versions } from "../support/steps/configs";
@@ -108,7 +109,25 @@ describe("rollback of a finished upgrade", function () {
     it("changes no master without a rehearsal", async () => assertStops(await staged(), /has not been rehearsed/));
 
     it("changes no master before the workers", async () =>
-        assertStops(await begun(), /w1 still run Kubernetes 1\.37\.2/));
+        assertStops(await begun(), /newer one than 1\.36\.3: w1 \(v1\.37\.2\)/));
+
+    it("refuses an argument that the older version does not know, before any node changes", async () => {
+        const cluster = await upgraded();
+        cluster.shell("m1", "echo '    - --only-new' >>/etc/kubernetes/manifests/kube-scheduler.yaml");
+        await cluster.run(...back("m1", "prepare"));
+        const { stderr } = await cluster.attempt(back("m1", "stage")[0]);
+        assert.match(stderr, /1\.36\.3 does not accept the present settings of kube-scheduler: .*--only-new/);
+    });
+
+    it("lets another master end etcd's downgrade when the rollback is reverted", async () => {
+        const cluster = await upgraded();
+        cluster.shell("m2", "touch $SANDBOX/cluster/downgrade");
+        const [maintain] = forward("m2", "maintain");
+        const { args, stdin } = await maintain.input({});
+        const withCount = stdin.replace("#last\n", deliver([listFile("reverted-rollbacks", ["1"])]));
+        await cluster.run({ ...maintain, input: async () => ({ args, stdin: withCount }) });
+        assert.ok(!cluster.list(".").includes("downgrade"));
+    });
 
     it("changes no master before kube-proxy", async () => {
         const cluster = await withWorkerBack();

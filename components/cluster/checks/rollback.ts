@@ -5,7 +5,7 @@ import { minorOf, testedRollbacks } from "../../../config/schema/kubernetesVersi
 import { compare, newest, rollBackFrom } from "../../../config/upgradePolicy";
 import { stepResource } from "../../pulumi/resourceNames";
 import type { ClusterRecord } from "../clusterRecord";
-import { joinedMasters, leavingNodes, type PreviousCluster } from "../previousCluster";
+import { joinedMasters, leavingNodes, type PreviousCluster, type RollbackAttempts } from "../previousCluster";
 import { someNames } from "../someNames";
 import { masterVersions } from "../versionSkew";
 
@@ -21,6 +21,18 @@ export function upgradedFrom(version: string, previous: PreviousCluster, record?
     );
 }
 
+/** The version from which a rollback has begun, if this run returns to it. That rollback may be unfinished. */
+function revertedFrom({ kubernetesVersion }: ClusterPlan, { rollbackAttempts }: PreviousCluster): string | undefined {
+    const { begunFrom } = rollbackAttempts;
+    return begunFrom && compare(kubernetesVersion, begunFrom) >= 0 ? begunFrom : undefined;
+}
+
+/** The record for this run, unless it begins a rollback. */
+export function rollbackAttempts(plan: ClusterPlan, previous: PreviousCluster): RollbackAttempts {
+    const former = previous.rollbackAttempts;
+    return revertedFrom(plan, previous) ? { reverted: former.reverted + 1 } : former;
+}
+
 /**
  * The values of `rollBackFrom` that the cluster has had while it ran an older version, after this run. Old branches have those
  * together with that version, so they allow no rollback until a run adds the setting to the newer version.
@@ -32,7 +44,7 @@ export function usedSettings(plan: ClusterPlan, previous: PreviousCluster): stri
         previous.applied?.config.upgrade?.rollBackFrom === undefined &&
         masterVersions(plan, previous).every((version) => version === kubernetesVersion);
     const used = previous.rollbacks.filter((version) => !(isAdded && version === kubernetesVersion));
-    return [...new Set(used.concat(rollBackFrom(plan) ?? []))];
+    return [...new Set(used.concat(rollBackFrom(plan) ?? [], revertedFrom(plan, previous) ?? []))];
 }
 
 /**
@@ -71,7 +83,7 @@ function clusterRefusals(plan: ClusterPlan, previous: PreviousCluster, record?: 
     const oldest = earlier && minorOf(earlier) === minorOf(from) - 1 ? minorOf(earlier) : minorOf(from);
     return [
         previous.rollbacks.includes(from) &&
-            `upgrade.rollBackFrom is left over from before the last upgrade. If you do want another rollback, run 'pulumi up' with ` +
+            `upgrade.rollBackFrom is left over from an earlier rollback. If you do want another rollback, run 'pulumi up' with ` +
                 `kubernetesVersion ${from} twice: without that setting, and then with it. Then lower the version`,
         minorOf(to) < oldest &&
             (oldest < minorOf(from)

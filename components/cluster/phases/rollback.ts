@@ -4,7 +4,8 @@ import { type DeliveredFile, listFile } from "../../hostFiles/delivery";
 import type { ClusterContext } from "../../nodes/clusterContext";
 import { allSucceed } from "../../pulumi/waiting";
 import { AnyMaster } from "../../ssh/anyMaster";
-import { usedSettings } from "../checks/rollback";
+import { rollbackAttempts, usedSettings } from "../checks/rollback";
+import type { PreviousCluster } from "../previousCluster";
 import type { Run } from "../run";
 import { beginsRollback } from "../versionSkew";
 import type { Changes } from "./changes";
@@ -44,13 +45,12 @@ export class Rollback {
         private readonly changes: Changes,
         private readonly initialized: pulumi.Resource,
     ) {
+        const begun = run.afterChecks(({ previous }) =>
+            beginsRollback(run.plan, previous) ? this.begin(previous) : void this.saveAttempts(previous),
+        );
         if (rollBackFrom(run.plan)) {
-            this.begun = run.afterChecks(({ previous }) =>
-                beginsRollback(run.plan, previous) ? this.begin() : undefined,
-            );
-            this.beforeMasters.push(
-                run.work.start(this.begun.then((begun) => (begun ? this.afterWorkers() : initialized))),
-            );
+            this.begun = begun;
+            this.beforeMasters.push(run.work.start(begun.then((step) => (step ? this.afterWorkers() : initialized))));
         }
     }
 
@@ -60,22 +60,36 @@ export class Rollback {
         return begun ? steps.map((step) => run.work.start(begun.then((instead) => instead ?? step))) : steps;
     }
 
-    private async begin(): Promise<pulumi.Resource | undefined> {
+    private async begin(previous: PreviousCluster): Promise<pulumi.Resource | undefined> {
         const { work, plan } = this.run;
         if (!work.mayConnect) {
+            await this.saveAttempts(previous, rollBackFrom(plan));
             return this.initialized;
         }
         if (!(await this.changes.recorded).rollouts) {
+            await this.saveAttempts(previous);
             return undefined; // with --target, the masters refuse
         }
         const { on, staged } = await this.steps;
         const failed = await this.firstFailed(staged);
-        if (!failed) {
-            const accepted = listFile("accepted-losses", plan.upgrade.acceptLoss ?? []);
-            await this.runOn(on, `rehearse-rollback ${plan.kubernetesVersion}`, [accepted]);
-            await this.runOn(on, "begin-rollback");
+        if (failed) {
+            await this.saveAttempts(previous);
+            return failed;
         }
-        return failed ?? this.initialized;
+        const accepted = listFile("accepted-losses", plan.upgrade.acceptLoss ?? []);
+        await this.runOn(on, `rehearse-rollback ${plan.kubernetesVersion}`, [accepted]);
+        await this.saveAttempts(previous, rollBackFrom(plan));
+        await this.runOn(on, "begin-rollback");
+        return this.initialized;
+    }
+
+    /** @param begunFrom given if this run lets nodes go back from that version */
+    private async saveAttempts(previous: PreviousCluster, begunFrom?: string): Promise<void> {
+        const { plan, work, inputs, cluster } = this.run;
+        const input = { ...rollbackAttempts(plan, previous), ...(begunFrom && { begunFrom }) };
+        if (input.begunFrom || input.reverted > 0) {
+            await work.saved(new pulumi.Stash(`${inputs.name}-rollback-attempts`, { input }, { parent: cluster }));
+        }
     }
 
     private async afterWorkers(): Promise<pulumi.Resource> {
@@ -105,11 +119,25 @@ export class Rollback {
     }
 }
 
-/** Saves that the setting has been used, once the masters have the older version. It is a text, which `check-plan` reads. */
+/**
+ * Makes the steps that change versions run when the stack returns to the newer one. If the engine was killed, a node may have gone back
+ * without a trace in the state.
+ */
+export function revertedRollbacksFile(run: Run): pulumi.Output<DeliveredFile[]> {
+    const attempts = run.afterChecks(({ previous }) => rollbackAttempts(run.plan, previous));
+    return pulumi
+        .output(attempts)
+        .apply(({ reverted }) => (reverted > 0 ? [listFile("reverted-rollbacks", [`${reverted}`])] : []));
+}
+
+/**
+ * Saves that the setting has been used, once the masters have the older version or the rollback is reverted. It is a text, which
+ * `check-plan` reads.
+ */
 export function recordRollbacks(run: Run, masters: pulumi.Resource[]): Promise<pulumi.Resource[]> {
     return run.afterChecks(({ previous }) => {
         const input = usedSettings(run.plan, previous).join(" ");
-        const opts = { parent: run.cluster, dependsOn: masters };
+        const opts = { parent: run.cluster, dependsOn: rollBackFrom(run.plan) ? masters : [] };
         return input ? [new pulumi.Stash(`${run.inputs.name}-rollbacks`, { input }, opts)] : [];
     });
 }

@@ -10,6 +10,7 @@ import type { RolloutWaits } from "../../workloads/rolloutWaits";
 import { Adoption } from "../adoption";
 import type { Run } from "../run";
 import { createMachines } from "./machines";
+import { revertedRollbacksFile } from "./rollback";
 
 /** What the components of all hosts share. */
 export interface SharedResources extends ClusterContext {
@@ -48,6 +49,7 @@ export function createSharedResources(run: Run, waits: RolloutWaits, allowed: Pr
         kubeconfig,
         gates: new UpgradeGates(name, plan, kubeconfig, child),
         machines: createMachines(run),
+        revertedRollbacks: revertedRollbacksFile(run),
         repairs: watchHosts(name, plan, access, child),
         encryption: encryptionKeys(
             name,

@@ -11,11 +11,11 @@ readonly lib_new_arguments=1
 . "$STEP_LIB/node/manifests.sh"
 . "$STEP_LIB/packages/node-upgrade.sh"
 
-# Called after the new version is staged, and before any master is upgraded. On the way back, kubeadm writes the
-# previous arguments again.
+# Called after the new version is staged, and before any master is upgraded. On the way back from an upgrade that has stopped,
+# kubeadm writes the previous arguments again.
 refuse_unknown_arguments() {
   local component arguments gates
-  is_to_be_upgraded && ! is_way_back "$(installed_version)" "$KUBERNETES_VERSION" || return 0
+  is_to_be_upgraded && { is_rolled_back || ! is_way_back "$(installed_version)" "$KUBERNETES_VERSION"; } || return 0
   for component in kube-apiserver kube-controller-manager kube-scheduler etcd; do
     [ -e "$manifests/$component.yaml" ] || continue # etcd can be external
     mapfile -t arguments < <(field "$manifests/$component.yaml" '{range .spec.containers[0].command[*]}{@}{"\n"}{end}' | tail -n +2)

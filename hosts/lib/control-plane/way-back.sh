@@ -37,12 +37,12 @@ require_begun_rollback() {
 
 # Asks the cluster, because the state does not know every node.
 refuse_newer_clients() {
-  local workers
+  local workers name version
   workers=$(kube --request-timeout=30s get nodes --selector '!node-role.kubernetes.io/control-plane' \
     --output 'jsonpath={range .items[*]}{.metadata.name} {.status.nodeInfo.kubeletVersion}{"\n"}{end}' 2>>"$STEP_LOG") \
     || die "the API server at $ENDPOINT does not list the nodes"
-  workers=$(sed -n "s/ v$ROLL_BACK_FROM\$//p" <<<"$workers" | paste -sd ' ')
-  [ -z "$workers" ] || die "kubelet must not be newer than an API server, and $workers still run Kubernetes $ROLL_BACK_FROM" \
+  workers=$(while read -r name version; do ! is_way_back "${version#v}" "$KUBERNETES_VERSION" || echo "$name ($version)"; done <<<"$workers" | paste -sd ' ')
+  [ -z "$workers" ] || die "kubelet must not be newer than an API server, and these nodes still have a newer one than $KUBERNETES_VERSION: $workers" \
     "run 'pulumi up' without --target. Remove the nodes that the stack file does not have, or give them $KUBERNETES_VERSION by hand"
   waiting_until "kube-proxy has gone back on all nodes" within_or_log 600 kube_proxy_is_back \
     || die "kube-proxy must not be newer than an API server, and some of its pods still have version $ROLL_BACK_FROM" \

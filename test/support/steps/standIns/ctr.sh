@@ -1,6 +1,7 @@
 run_container() {
   while [[ $1 != registry.k8s.io/* ]]; do shift; done
   case ${*:3} in
+    *' --only-new '*--version) echo 'Error: unknown flag: --only-new' >&2 && exit 1 ;; # as kube-scheduler 1.36.3 answers
     *' --version') ;; # the component accepts its arguments
     'etcd '*--force-new-cluster)
       . "$SANDBOX/standIns/node.sh"
