@@ -24,10 +24,10 @@ export function beforeDeletes(
 ): Promise<void> {
     const resources = run.work.start(Promise.all(after));
     return run.afterChecks(async ({ previous }) => {
-        const { end, mustWork } = await changes.recorded;
+        const { record, mustWork } = await changes.recorded;
         await run.planned.mayBegin;
         if (!run.work.mayConnect) {
-            return end(true);
+            return record.markComplete();
         }
         const hasSucceeded = await run.work.mayFollow((await resources).flat());
         await changes.waits.finished();
@@ -37,7 +37,7 @@ export function beforeDeletes(
             await allowExternalTraffic(run, mustWork); // kubeadm labels a master that joins, or whose Node was gone
             await check(previous);
         }
-        await end(hasSucceeded);
+        await (hasSucceeded ? record.markComplete() : record.markUnfinished());
         requireNoFailure();
         return hasSucceeded ? last(previous) : refuseLeaving(leavingHosts(run.plan, previous).map(({ name }) => name));
     });

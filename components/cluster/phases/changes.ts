@@ -1,7 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
 import { activeWorkers } from "../../../config/pools";
-import { formerChangeRecord } from "../../pulumi/earlierStates";
-import { unknownText } from "../../ssh/projectFiles";
 import type { NodeObject } from "../../workloads/objects";
 import { parseRecord } from "../../workloads/readiness";
 import { ReturningWorkers, type WorkersOfRun } from "../../workloads/returningWorkers";
@@ -15,6 +13,7 @@ import { workersOfRun } from "../workersOfRun";
 import { applicationOutages } from "./applicationOutage";
 import { type ChangedHost, changedHosts, fingerprintsIn, hostsThatMustWork } from "./changedHosts";
 import { dueRollouts } from "./dueRollouts";
+import { RunRecord } from "./runRecord";
 
 /** What this run changes on hosts, and what it continues. */
 export interface Changes {
@@ -31,16 +30,15 @@ export interface RecordedChanges {
     /** Whether the last run that changed a host did not get to its end. */
     isUnfinished: boolean;
     attempt: number;
-    /** Undefined if the engine has not saved a new record. There is no change, or the run has `--target`, or is a refresh. */
+    record: RunRecord;
+    /** The nodes that this run drains. It drains none unless `record.isRecorded`. */
     rollouts?: DueRollouts;
-    /** Saves whether the next run has to look at the hosts again. */
-    end(isComplete: boolean): Promise<void>;
 }
 
 /** Finds the hosts that this run changes, and saves them in the state. The next run completes the change, or takes it back. */
 export function recordChanges(run: Run): Changes {
     const watch = new WorkloadWatch(run.anyMaster, run.plan.drain, run.cluster);
-    const recorded = run.afterChecks((checked) => record(run, checked));
+    const recorded = run.afterChecks((checked) => findAndRecord(run, checked));
     // The cluster's outputs report a failure.
     const due = recorded.then(({ rollouts }) => rollouts).catch(() => undefined);
     const workers = run.work.start(recorded.then((changes) => changes.workers));
@@ -49,8 +47,8 @@ export function recordChanges(run: Run): Changes {
     return { waits: new RolloutWaits(run.work, watch, returning, standby, due), recorded };
 }
 
-async function record(run: Run, checked: CheckedState): Promise<RecordedChanges> {
-    const { plan, work } = run;
+async function findAndRecord(run: Run, checked: CheckedState): Promise<RecordedChanges> {
+    const { plan } = run;
     const { previous } = checked;
     const { ended, ...last } = previous.changes;
     const hosts = await changedHosts(run, checked);
@@ -73,16 +71,6 @@ async function record(run: Run, checked: CheckedState): Promise<RecordedChanges>
     for (const warning of applicationOutages(plan, rollouts, serving)) {
         pulumi.log.warn(warning, run.cluster);
     }
-    const changes = { hosts, mustWork: isNew ? mustWork : [], workers, isUnfinished, attempt };
-    if (attempt === 0) {
-        return { ...changes, end: async () => {} };
-    }
-    const save = (suffix: string, value: unknown): pulumi.Stash => {
-        // A saved plan must allow what the run finds: it knows more inputs than its preview.
-        const input = isNew && pulumi.runtime.isDryRun() ? unknownText : value;
-        const aliases = [{ name: `${run.inputs.name}-${formerChangeRecord}${suffix}` }];
-        return new pulumi.Stash(`${run.inputs.name}-changes${suffix}`, { input }, { parent: run.cluster, aliases });
-    };
     const from = reachedFoundations(previous);
     const prints = Object.fromEntries(
         mustWork.map((name) => [name, inherited.includes(name) ? "" : fingerprintOf(name)]),
@@ -94,13 +82,16 @@ async function record(run: Run, checked: CheckedState): Promise<RecordedChanges>
         ...(workers.takenOut.length > 0 && { takenOut: workers.takenOut }),
         ...(from && { from }),
     };
-    const saved = save("", isNew ? next : last);
-    const isSaved = isNew && (await work.saved<ChangeRecord>(saved))?.attempt === attempt;
+    const record = new RunRecord(run, isNew ? next : last, isNew, ended);
+    await record.markBegun();
     return {
-        ...changes,
-        rollouts: isSaved ? rollouts : undefined,
-        end: async (isComplete) =>
-            void (await work.saved(save("-ended", isComplete && (isSaved || !work.mayConnect) ? attempt : ended))),
+        hosts,
+        mustWork: isNew ? mustWork : [],
+        workers,
+        isUnfinished,
+        attempt,
+        record,
+        rollouts: record.isRecorded ? rollouts : undefined,
     };
 }
 
@@ -121,8 +112,8 @@ export async function takeBackDrains(run: Run, { waits, recorded }: Changes): Pr
 
 /** After all steps: removes the cordons, the annotations and the standby that an unfinished run has left. */
 export async function clearDrains(run: Run, { waits, recorded }: Changes): Promise<void> {
-    const { isUnfinished, rollouts } = await recorded;
-    if (isUnfinished && rollouts) {
+    const { isUnfinished, record } = await recorded;
+    if (isUnfinished && record.isRecorded) {
         await waits.watch.clearDrains(stayingNodes(run));
         await waits.standby.publish();
     }

@@ -15,9 +15,9 @@ import type { Changes } from "./changes";
 /** Logs in to all hosts that the run is going to change or remove. @throws RunError if one cannot be reached */
 export function lookFirst(run: Run, { recorded }: Changes): Promise<void> {
     return run.afterChecks(async (checked) => {
-        const { hosts, rollouts, attempt, isUnfinished, end } = await recorded;
+        const { hosts, record, attempt, isUnfinished } = await recorded;
         // With --target, only the engine knows which hosts it changes.
-        if (!run.work.mayConnect || !rollouts) {
+        if (!run.work.mayConnect || !record.isRecorded) {
             return;
         }
         const failures = await reachHosts(await connectionsOf(hosts, run, checked), announcer(run));
@@ -30,7 +30,7 @@ export function lookFirst(run: Run, { recorded }: Changes): Promise<void> {
         const isLeftOut = await Promise.all(silent.map((host) => isExcluded(host, attempt, run)));
         const needed = silent.filter((_, index) => !isLeftOut[index]).map(({ name }) => name);
         if (needed.length > 0) {
-            await end(!isUnfinished);
+            await (isUnfinished ? record.markUnfinished() : record.markComplete());
             throw new pulumi.RunError(
                 `No host was changed, because this run cannot reach ${someNames(needed)}. The warning about that says what to do.`,
             );

@@ -22,7 +22,7 @@ export async function drainLeavingNodes(
 ): Promise<void> {
     const { plan, anyMaster, cluster } = run;
     const hosts = leavingNodes(plan, previous);
-    if (hosts.length === 0 || !(await recorded).rollouts) {
+    if (hosts.length === 0 || !(await recorded).record.isRecorded) {
         return;
     }
     const givenUp = volumes.filter(({ nodes }) => nodes.every((name) => plan.allowLossOf?.includes(name)));
