@@ -42,7 +42,7 @@ import { encryptAgain } from "./encryptionRollout";
 import { FirstMaster } from "./firstMaster";
 import { knownAddresses, type LateClusterArgs } from "./lateAddresses";
 import { installAddons } from "./phases/addons";
-import { setBackEndsAndDrain } from "./phases/backEnds";
+import { drainConfiguredNodes, setBackEnds } from "./phases/backEnds";
 import { beforeDeletes } from "./phases/beforeDeletes";
 import { recordChanges, takeBackDrains } from "./phases/changes";
 import { checkLast } from "./phases/checkLast";
@@ -138,7 +138,8 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     });
     const paused = keepPausedWorkers(run, shared, [initialized, ...beforeWorkers, mastersReady]);
     const allJoined = joinWorkers(workers, [initialized, ...forgotten, mastersReady, granted]).and(joined);
-    const balanced = setBackEndsAndDrain(plan, balancers, masters, allJoined);
+    const balanced = setBackEnds(plan, balancers, masters, allJoined);
+    drainConfiguredNodes(plan, allJoined, balanced);
     upgradeAdoptedContainerd(plan, masters, workers, [...allJoined.all, ...balanced]);
     const tainted = changeTaints(run, run.resourcesSoFar());
     const addons = installAddons(run, shared, { initialized, granted, updated, allJoined, paused }); // each as soon as it can
