@@ -88,7 +88,7 @@ export interface ChangeRecord {
     hosts: Record<string, string>;
     /** The workers whose machines have changed, and that no rollout may count on until they are Ready. */
     takenOut?: string[];
-    /** Those of the last complete run before it, which each node has at least. */
+    /** Endpoint and CA phase of the last complete run. Every node has reached at least these. */
     from?: Foundations;
 }
 
