@@ -108,7 +108,8 @@ export class Host extends ReleasedHostMethods {
             name: stepResource(inputs.about ?? this.name, name, inputs.suffix),
             resource,
             parent: opts.parent,
-            args: (reportOf) => (inputs.reported || this.args.rebuilds ? this.earlyArgs(name, inputs, reportOf) : args),
+            args: (reportOf) =>
+                inputs.reported || this.args.rebuilds ? this.predictedArgs(name, inputs, reportOf) : args,
         });
         if (step.joins) {
             this.joined = resource;
@@ -159,9 +160,9 @@ export class Host extends ReleasedHostMethods {
             .apply(([known, repairs]) => (repairs ? [...known, listFile("repairs", [`${repairs}`])] : known));
     }
 
-    private earlyArgs(name: StepName, inputs: StepInputs, reportOf: (step: HostStep) => string): StepArgs {
-        const early = new Host(this.name, { ...this.args, rebuilds: this.args.plannedRebuilds });
-        return early.runnerArgs(early.callOf(name, inputs, reportOf));
+    private predictedArgs(name: StepName, inputs: StepInputs, reportOf: (step: HostStep) => string): StepArgs {
+        const predicted = new Host(this.name, { ...this.args, rebuilds: this.args.plannedRebuilds });
+        return predicted.runnerArgs(predicted.callOf(name, inputs, reportOf));
     }
 
     private callOf(

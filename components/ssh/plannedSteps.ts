@@ -18,7 +18,10 @@ export interface PlannedStep {
     name: string;
     resource: HostStep;
     parent?: pulumi.Resource;
-    /** Its inputs, if no other step runs before it. They wait for none. @param reportOf gives the stdout of a step's last run */
+    /**
+     * Predicts the step's inputs without waiting for the engine. They hold if no other step runs before it.
+     * @param reportOf gives the stdout of a step's last run
+     */
     args(reportOf: (step: HostStep) => string): StepArgs;
 }
 
