@@ -56,8 +56,12 @@ export function reportProgress(
     const hostsEnded = roles.flatMap((one) =>
         one.hosts.map(async (steps) => {
             const [first, all] = [allSucceed(steps.slice(0, 1)), allSucceed(steps)];
-            one.begun = Number(await first) + one.begun;
-            one.ended = Number(await all) + one.ended;
+            if (await first) {
+                one.begun++;
+            }
+            if (await all) {
+                one.ended++;
+            }
         }),
     );
     void Promise.allSettled(hostsEnded).then(() => {
