@@ -3,6 +3,7 @@ import {
     type ClusterStepName,
     clusterSteps,
     type HostStepName,
+    hostSteps,
     hostStepsWhere,
     type Step,
     type StepName,
@@ -42,11 +43,30 @@ export const kinds = {
 } satisfies Record<string, Kind[]>;
 
 function withHolds(names: HostStepName[]): Kind[] {
-    const holdOf = (name: HostStepName): Kind[] => {
-        const { delete: last, hold = `${name}-hold` as const } = steps[name];
-        return last === undefined || hold === "none" ? [] : [hold];
-    };
-    return [...new Set([...names, ...names.flatMap(holdOf)])];
+    return [...new Set([...names, ...names.flatMap((name) => holdOf(name) ?? [])])];
+}
+
+function holdOf(name: HostStepName): Kind | undefined {
+    const { delete: last, hold = `${name}-hold` as const } = steps[name];
+    return last === undefined || hold === "none" ? undefined : hold;
+}
+
+/** The step of a kind. A hold has the options of its step. */
+export function stepOfKind(kind: Kind): Step | undefined {
+    const names = Object.keys(hostSteps) as HostStepName[];
+    const name = kind === formerMembershipKind ? "node" : names.find((one) => one === kind || holdOf(one) === kind);
+    return name && steps[name];
+}
+
+/** In a node, a later one depends on the earlier ones. */
+const orderInNode: Kind[] = ["host", "reset", "hold", "node", formerMembershipKind, "leave-hold", "join"];
+
+/** The place of a node's resource in the order of their dependencies. After the join come undos, other steps, and their holds. */
+export function rankInNode(kind: Kind, name: string): number {
+    if (orderInNode.includes(kind)) {
+        return orderInNode.indexOf(kind);
+    }
+    return orderInNode.length + (name.endsWith(undoSuffix) ? 0 : kind.endsWith("-hold") ? 2 : 1);
 }
 
 /** Ends of the names of the resources that `runner: command` adds to a step (components/ssh/commandRunner.ts). */

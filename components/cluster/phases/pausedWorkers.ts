@@ -6,8 +6,7 @@ import { NodeComponent } from "../../nodes/nodeComponent";
 import { secretIfAny } from "../../pulumi/keepSecret";
 import { revealed } from "../../pulumi/markedSecrets";
 import { workerType } from "../../pulumi/nodeTypes";
-import { type Kind, kindOf, resourceName, undoSuffix } from "../../pulumi/resourceNames";
-import { type HostStepName, type Step, steps } from "../../pulumi/steps";
+import { type Kind, kindOf, rankInNode, resourceName, stepOfKind } from "../../pulumi/resourceNames";
 import type { HostStep } from "../../ssh/hostStep";
 import { isReplaced, keepStep } from "../../ssh/keptStep";
 import type { CheckedState, Run } from "../run";
@@ -38,9 +37,6 @@ export class PausedWorker extends NodeComponent {
         await this.joined.catch(() => {}); // the cluster's outputs report a failure
     }
 }
-
-/** A later one depends on the earlier ones, as in a worker that is not paused. So its entry can be removed without another run. */
-const order: Kind[] = ["host", "reset", "hold", "node", "leave", "leave-hold", "join"];
 
 /** @param after what other workers wait for, so that a paused one leaves before that */
 export function keepPausedWorkers(run: Run, context: ClusterContext, after: pulumi.Resource[]): PausedWorker[] {
@@ -78,14 +74,15 @@ function keepResources(
 
     const own = previous.steps.flatMap(({ name, type }) => {
         const kind = kindOfOwn(name);
-        return kind ? [{ name, type, kind, rank: rankOf(kind, name) }] : [];
+        return kind ? [{ name, type, kind, rank: rankInNode(kind, name) }] : [];
     });
+    // Each depends on the earlier ones, as in a worker that is not paused. So its entry can be removed without another run.
     const kept: HostStep[] = [];
     let joined: HostStep | undefined;
     for (const { name, type, kind } of own.sort(
         (one, other) => one.rank - other.rank || one.name.localeCompare(other.name, "en"),
     )) {
-        const when = stepOf(kind)?.deletedWith;
+        const when = stepOfKind(kind)?.deletedWith;
         const deletedWith = when && { join: joined, cluster: wholeCluster }[when];
         const step = keepStep(`${cluster}-${name}`, type, { parent, deletedWith, dependsOn: [...after, ...kept] });
         joined = kind === "join" ? step : joined;
@@ -105,16 +102,4 @@ async function refuseReplacement(worker: string, kept: HostStep[]): Promise<void
             `${worker} is paused, so its steps cannot be replaced. No host was changed. Run 'pulumi up' without --replace, after 'pulumi state untaint' if a step is tainted. Or remove 'paused'.`,
         );
     }
-}
-
-function rankOf(kind: Kind, name: string): number {
-    if (order.includes(kind)) {
-        return order.indexOf(kind);
-    }
-    return order.length + (name.endsWith(undoSuffix) ? 0 : kind.endsWith("-hold") ? 2 : 1);
-}
-
-/** A hold has the options of its step. */
-function stepOf(kind: Kind): Step | undefined {
-    return steps[kind.replace(/-hold$/, "").replace(/^leave$/, "node") as HostStepName];
 }
