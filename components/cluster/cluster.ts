@@ -53,7 +53,7 @@ import { checkLocalVolumes } from "./phases/localVolumes";
 import { lookFirst } from "./phases/lookFirst";
 import { patchHosts } from "./phases/maintenanceRound";
 import { afterAllMasters, joinMasters, stageMasters, updateMasters } from "./phases/masters";
-import { keepPausedWorkers, type PausedWorker } from "./phases/pausedWorkers";
+import { asWorker, keepPausedWorkers, type PausedWorker } from "./phases/pausedWorkers";
 import { showProgress } from "./phases/progress";
 import { drainLeavingNodes } from "./phases/removal";
 import { Rollback, recordRollbacks } from "./phases/rollback";
@@ -205,6 +205,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
     readonly firstMaster: FirstMaster;
     /** By the host's name. A resource that depends on a node is created after it has joined, and deleted before it leaves. */
     readonly masters: Record<string, JoiningMaster>;
+    /** Like `masters`. A worker with `paused: true` serves only for `dependsOn`: its `host` and `prepared` are undefined. */
     readonly workers: Record<string, Worker>;
     readonly loadBalancers: Record<string, LoadBalancer>;
     /** Only with `etcd.topology: external`. */
@@ -246,8 +247,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
 
         this.firstMaster = firstMaster;
         this.masters = keyedByName(masters);
-        // A paused worker has no `host` and no `prepared`, but serves for `dependsOn`.
-        this.workers = keyedByName([...workers, ...(paused as unknown as Worker[])]);
+        this.workers = keyedByName([...workers, ...paused.map(asWorker)]);
         this.loadBalancers = keyedByName(balancers.all);
         this.externalEtcd = etcd;
         this.addons = parts.addons;

@@ -3,6 +3,7 @@ import { pausedWorkers } from "../../../config/pools";
 import type { NodeConfig } from "../../../config/schema/cluster";
 import type { ClusterContext } from "../../nodes/clusterContext";
 import { NodeComponent } from "../../nodes/nodeComponent";
+import type { Worker } from "../../nodes/worker";
 import { secretIfAny } from "../../pulumi/keepSecret";
 import { revealed } from "../../pulumi/markedSecrets";
 import { workerType } from "../../pulumi/nodeTypes";
@@ -36,6 +37,14 @@ export class PausedWorker extends NodeComponent {
         await Promise.resolve(); // the SDK calls this within the constructor
         await this.joined.catch(() => {}); // the cluster's outputs report a failure
     }
+}
+
+/**
+ * For `cluster.workers`. Existing programs would not compile with a wider type there, and those that pass `prepared` to `dependsOn`
+ * would fail with a getter that throws.
+ */
+export function asWorker(paused: PausedWorker): Worker {
+    return paused as unknown as Worker;
 }
 
 /** @param after what other workers wait for, so that a paused one leaves before that */
