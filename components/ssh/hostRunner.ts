@@ -25,6 +25,9 @@ const pauses = { first: 100, longest: 5_000 };
  */
 const refusedLogins = 4;
 
+/** Converts `dialErrorLimit` to a time. A host that refuses logins gets about as long as one that is off, but fewer attempts. */
+const secondsPerAttempt = 3;
+
 /** There was no login, so the command did not begin. */
 export class NotReached extends Error {
     get failedAt(): FailedAt {
@@ -146,6 +149,7 @@ export class HostRunner {
         signal: AbortSignal,
     ): Promise<Started> {
         const { host, dialErrorLimit: limit = 10 } = to;
+        const secondsForRefusals = limit * secondsPerAttempt;
         let refused = 0;
         let answer: Error | undefined;
         for (let failures = 1, pause = pauses.first; ; failures++, pause = Math.min(pause * 1.5, pauses.longest)) {
@@ -169,8 +173,7 @@ export class HostRunner {
                 }
                 const words = `${host} is not reached yet (attempt ${failures} of ${limit + 1}): ${reason}`;
                 listener.retries?.(words, failedAtOf(error as Error), isRefused);
-                // As long as for connections that fail, but with fewer attempts.
-                const rest = isRefused ? secondsAfterRefusal(refused, limit) * 1_000 : pause;
+                const rest = isRefused ? pauseAfterRefusal(refused, secondsForRefusals) * 1_000 : pause;
                 await sleep(rest, undefined, { signal }).catch(() => {});
             }
         }
@@ -204,10 +207,14 @@ function failedAtOf(error: Error): FailedAt {
     return isOfLogin ? "login" : "host-key";
 }
 
-/** The pauses are `limit` seconds on average. The first one is short, because a boot usually refuses logins only briefly. */
-function secondsAfterRefusal(refused: number, limit: number): number {
-    const first = Math.min(limit, 15);
-    return refused === 1 ? first : limit + (limit - first) / (refusedLogins - 2);
+/**
+ * Seconds until the next login. The first pause is short, because a boot usually refuses logins only briefly. The others share the rest.
+ * @param totalSeconds of all pauses until the host is given up
+ */
+function pauseAfterRefusal(refusals: number, totalSeconds: number): number {
+    const count = refusedLogins - 1;
+    const first = Math.min(totalSeconds / count, 15);
+    return refusals === 1 ? first : (totalSeconds - first) / (count - 1);
 }
 
 /** OpenSSH's client has algorithms that the SSH library lacks, such as post-quantum key exchange. The words are ssh2's. */
