@@ -18,7 +18,7 @@ import type { Worker } from "../nodes/worker";
 import type { Ends } from "../pki/certificateWarnings";
 import { lastRecovered } from "../pki/recovered";
 import { clusterType } from "../pulumi/clusterTypes";
-import { clusterIsComplete, expectCluster } from "../pulumi/earlyEnd";
+import { expectCluster } from "../pulumi/earlyEnd";
 import { followRename } from "../pulumi/followRename";
 import { hideField, hideFields, hideParent } from "../pulumi/hideFields";
 import { allowLateHandlers } from "../pulumi/lateRejections";
@@ -43,25 +43,24 @@ import { FirstMaster } from "./firstMaster";
 import { knownAddresses, type LateClusterArgs } from "./lateAddresses";
 import { installAddons } from "./phases/addons";
 import { drainConfiguredNodes, setBackEnds } from "./phases/backEnds";
-import { beforeDeletes } from "./phases/beforeDeletes";
-import { recordChanges, takeBackDrains } from "./phases/changes";
-import { checkLast } from "./phases/checkLast";
+import { clearDrains, recordChanges, uncordonAbandonedDrains } from "./phases/changes";
+import { waitForChangedHosts } from "./phases/checkLast";
 import { upgradeAdoptedContainerd } from "./phases/containerd";
 import { guardDeletion } from "./phases/deletionGuard";
 import { checkEtcd, configureSnapshotStore, createExternalEtcd } from "./phases/etcd";
+import { allowTrafficToNewMasters } from "./phases/externalTraffic";
 import { checkLocalVolumes } from "./phases/localVolumes";
-import { lookFirst } from "./phases/lookFirst";
+import { requireReachableHosts } from "./phases/lookFirst";
 import { patchHosts } from "./phases/maintenanceRound";
 import { afterAllMasters, joinMasters, stageMasters, updateMasters } from "./phases/masters";
 import { asWorker, keepPausedWorkers, type PausedWorker } from "./phases/pausedWorkers";
-import { showProgress } from "./phases/progress";
 import { drainLeavingNodes } from "./phases/removal";
 import { Rollback, recordRollbacks } from "./phases/rollback";
 import { createSharedResources, type SharedResources } from "./phases/sharedResources";
 import { snapshotOnNewMaster } from "./phases/snapshot";
 import { changeTaints } from "./phases/taints";
+import { Tasks } from "./phases/tasks";
 import { joinWorkers, prepareWorkers, updateWorkers } from "./phases/workers";
-import type { PreviousCluster } from "./previousCluster";
 import type { Recovery } from "./recovery";
 import { Run } from "./run";
 import { upgradeOrder } from "./upgradeOrder";
@@ -89,11 +88,11 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     const adoptionGuard = new AdoptionGuard(run);
     const changes = recordChanges(run);
     const shared = createSharedResources(run, changes.waits, adoptionGuard.beforeSteps());
+    const tasks = new Tasks(run, changes);
 
-    // Reach the hosts that change. No step begins before that.
-    run.planned.beginAfter(run.work.start(lookFirst(run, changes).then(() => takeBackDrains(run, changes))));
+    tasks.beforeSteps(requireReachableHosts, uncordonAbandonedDrains);
 
-    // Prepare these hosts, all at once. One master initializes the cluster, once in its life.
+    // Prepare the hosts, all at once. One master initializes the cluster, once in its life.
     const masters = plan.masters.map((host) => new JoiningMaster({ ...shared, host }, firstMaster.record, child));
     const first = firstMaster.backEndOf(masters);
     const balancers = new LoadBalancers({ ...shared, first, after: shared.inspected }, child);
@@ -150,19 +149,13 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     patchHosts(run, shared, hosts, allAbove());
     recovery?.record(cluster, allAbove());
     guardDeletion(onMasterAfter([...allAbove(), ...paused]), shared.wholeCluster, child);
-    const everything = [run.resourcesSoFar(), tainted, addons.objectResources(), recordRollbacks(run, updated.all)];
-    const check = (previous: PreviousCluster): Promise<void> => checkLast(run, previous, changes);
-    const finished = beforeDeletes(run, changes, everything, check, async (previous) => {
-        const volumes = await checkLocalVolumes(run, previous);
-        await drainLeavingNodes(run, previous, changes, volumes);
-        await snapshotOnNewMaster(run, previous);
-    });
+
+    tasks.afterSteps(clearDrains, allowTrafficToNewMasters, waitForChangedHosts);
+    tasks.beforeDeletes(checkLocalVolumes, drainLeavingNodes, snapshotOnNewMaster);
     // Then Pulumi deletes the steps of the hosts that leave, in the opposite order: so a node leaves before its load balancer.
 
-    void showProgress(run, changes);
-    run.work.endWith(finished);
-    clusterIsComplete(name, finished);
-
+    const everything = [run.resourcesSoFar(), tainted, addons.objectResources(), recordRollbacks(run, updated.all)];
+    const finished = tasks.finishAfter(everything);
     const components = { masters, workers, paused, balancers, etcd, addons, hosts };
     return { run, shared, ...components, updated, joined, tainted, finished };
 }

@@ -1,12 +1,11 @@
 import * as pulumi from "@pulumi/pulumi";
 import { requireNoFailure } from "../../pulumi/failedResources";
-import { leavingHosts, type PreviousCluster } from "../previousCluster";
+import { leavingHosts } from "../previousCluster";
 import type { Run } from "../run";
 import { someNames } from "../someNames";
-import { type Changes, clearDrains } from "./changes";
-import { allowExternalTraffic } from "./externalTraffic";
+import type { Changes } from "./changes";
 
-type Resources = pulumi.Resource[] | Promise<pulumi.Resource[]>;
+export type Resources = pulumi.Resource[] | Promise<pulumi.Resource[]>;
 
 /**
  * Lets the program work when all resources have succeeded, and the workloads of all drained nodes run again. Pulumi deletes
@@ -19,12 +18,12 @@ export function beforeDeletes(
     run: Run,
     changes: Changes,
     after: Resources[],
-    check: (previous: PreviousCluster) => Promise<void>,
-    last: (previous: PreviousCluster) => Promise<void>,
+    check: () => Promise<void>,
+    last: () => Promise<void>,
 ): Promise<void> {
     const resources = run.work.start(Promise.all(after));
     return run.afterChecks(async ({ previous }) => {
-        const { record, mustWork } = await changes.recorded;
+        const { record } = await changes.recorded;
         await run.planned.mayBegin;
         if (!run.work.mayConnect) {
             return record.markComplete();
@@ -33,13 +32,11 @@ export function beforeDeletes(
         await changes.waits.finished();
         if (hasSucceeded) {
             requireNoFailure();
-            await clearDrains(run, changes);
-            await allowExternalTraffic(run, mustWork); // kubeadm labels a master that joins, or whose Node was gone
-            await check(previous);
+            await check();
         }
         await (hasSucceeded ? record.markComplete() : record.markUnfinished());
         requireNoFailure();
-        return hasSucceeded ? last(previous) : refuseLeaving(leavingHosts(run.plan, previous).map(({ name }) => name));
+        return hasSucceeded ? last() : refuseLeaving(leavingHosts(run.plan, previous).map(({ name }) => name));
     });
 }
 

@@ -96,7 +96,7 @@ async function findAndRecord(run: Run, checked: CheckedState): Promise<RecordedC
 }
 
 /** Uncordons the nodes whose drain an unfinished run has begun, unless this one continues it. */
-export async function takeBackDrains(run: Run, { waits, recorded }: Changes): Promise<void> {
+export async function uncordonAbandonedDrains(run: Run, { waits, recorded }: Changes): Promise<void> {
     const { previous } = await run.checked;
     const rollouts = Object.values(dueRollouts(run.plan, previous));
     const isContinued = (node: NodeObject): boolean =>

@@ -28,8 +28,9 @@ const shown = 10;
  * warnings.
  * @throws RunError if such a host does not work, or if no master gives a report
  */
-export async function checkLast(run: Run, previous: PreviousCluster, { recorded }: Changes): Promise<void> {
+export async function waitForChangedHosts(run: Run, { recorded }: Changes): Promise<void> {
     const { plan, inputs, cluster } = run;
+    const { previous } = await run.checked;
     const { hosts, mustWork } = await recorded;
     const leftOut = new Set([...(await withoutTheirSteps(hosts)), ...pausedWorkers(plan).map(({ name }) => name)]);
     const changed = hosts.map(({ name }) => name).filter((name) => !leftOut.has(name));

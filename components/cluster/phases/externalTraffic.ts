@@ -4,6 +4,7 @@ import { exclusionLabel, isOnlyKubeadms, kubeadmManager } from "../../hostReport
 import type { AnyMaster } from "../../ssh/anyMaster";
 import type { Run } from "../run";
 import { someNames } from "../someNames";
+import type { Changes } from "./changes";
 
 type Context = Pick<Run, "plan" | "anyMaster" | "cluster">;
 
@@ -11,6 +12,11 @@ type Context = Pick<Run, "plan" | "anyMaster" | "cluster">;
 interface ManagedFields {
     manager: string;
     fieldsV1?: { "f:metadata"?: { "f:labels"?: object } };
+}
+
+/** kubeadm labels a master that joins, or whose Node was gone. */
+export async function allowTrafficToNewMasters(run: Run, { recorded }: Changes): Promise<void> {
+    await allowExternalTraffic(run, (await recorded).mustWork);
 }
 
 /**

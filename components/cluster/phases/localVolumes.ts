@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { AnyMaster } from "../../ssh/anyMaster";
 import { seeMachines } from "../checks/machines";
-import { leavingNodes, type PreviousCluster } from "../previousCluster";
+import { leavingNodes } from "../previousCluster";
 import type { Run } from "../run";
 import { someNames } from "../someNames";
 
@@ -33,16 +33,25 @@ interface PersistentVolume {
     status?: { phase?: string };
 }
 
+const listed = new WeakMap<Run, Promise<LocalVolume[]>>();
+
+/** The local volumes that go with the nodes that leave. They are listed once, so that the drain has those that were checked. */
+export async function leavingVolumes(run: Run): Promise<LocalVolume[]> {
+    const leaving = leavingNodes(run.plan, (await run.checked).previous).map(({ name }) => name);
+    if (leaving.length > 0 && !listed.has(run)) {
+        listed.set(run, findVolumes(leaving, run.anyMaster));
+    }
+    return listed.get(run) ?? [];
+}
+
 /**
- * Warns of the local volumes that go with the nodes that leave, and returns them.
+ * Warns of the local volumes that go with the nodes that leave.
  * @throws RunError if their machines go too, without the user's consent
  */
-export async function checkLocalVolumes(
-    { plan, anyMaster, cluster }: Run,
-    previous: PreviousCluster,
-): Promise<LocalVolume[]> {
-    const leaving = leavingNodes(plan, previous).map(({ name }) => name);
-    const volumes = leaving.length > 0 ? await findVolumes(leaving, anyMaster) : [];
+export async function checkLocalVolumes(run: Run): Promise<void> {
+    const { plan, cluster } = run;
+    const { previous } = await run.checked;
+    const volumes = await leavingVolumes(run);
     const lines = volumes.map(
         ({ nodes, description }) => `With ${someNames(nodes)}, the cluster loses ${description}.`,
     );
@@ -56,7 +65,6 @@ export async function checkLocalVolumes(
     for (const line of lines) {
         pulumi.log.warn(`${line} The files stay on the host until its machine is deleted`, cluster);
     }
-    return volumes;
 }
 
 function findVolumes(nodes: string[], master: AnyMaster): Promise<LocalVolume[]> {

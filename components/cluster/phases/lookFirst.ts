@@ -13,7 +13,7 @@ import type { ChangedHost } from "./changedHosts";
 import type { Changes } from "./changes";
 
 /** Logs in to all hosts that the run is going to change or remove. @throws RunError if one cannot be reached */
-export function lookFirst(run: Run, { recorded }: Changes): Promise<void> {
+export function requireReachableHosts(run: Run, { recorded }: Changes): Promise<void> {
     return run.afterChecks(async (checked) => {
         const { hosts, record, attempt, isUnfinished } = await recorded;
         // With --target, only the engine knows which hosts it changes.

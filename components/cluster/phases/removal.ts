@@ -2,29 +2,25 @@ import * as pulumi from "@pulumi/pulumi";
 import { drainSettings } from "../../hostFiles/drainSettings";
 import { type NodeObject, setCordon } from "../../workloads/objects";
 import type { Removal } from "../../workloads/workloadWatch";
-import { addedNodes, leavingNodes, type PreviousCluster, type PreviousHost } from "../previousCluster";
+import { addedNodes, leavingNodes, type PreviousHost } from "../previousCluster";
 import type { Run } from "../run";
 import { batchSize } from "../upgradeOrder";
 import type { Changes } from "./changes";
-import type { LocalVolume } from "./localVolumes";
+import { leavingVolumes } from "./localVolumes";
 
 /**
  * Moves the workloads off the nodes that leave, and waits for them after each batch. Other pods are left to the step `leave`, and
  * so are nodes whose kubelet cannot end a pod.
- * @param volumes those that go with the nodes
  * @throws RunError if a drain fails, or the workloads do not return and the run must stop
  */
-export async function drainLeavingNodes(
-    run: Run,
-    previous: PreviousCluster,
-    { waits, recorded }: Changes,
-    volumes: LocalVolume[],
-): Promise<void> {
+export async function drainLeavingNodes(run: Run, { waits, recorded }: Changes): Promise<void> {
     const { plan, anyMaster, cluster } = run;
+    const { previous } = await run.checked;
     const hosts = leavingNodes(plan, previous);
     if (hosts.length === 0 || !(await recorded).record.isRecorded) {
         return;
     }
+    const volumes = await leavingVolumes(run);
     const givenUp = volumes.filter(({ nodes }) => nodes.every((name) => plan.allowLossOf?.includes(name)));
     const removal: Removal = {
         isReplacement: addedNodes(plan, previous).length > 0,

@@ -1,10 +1,10 @@
 import * as pulumi from "@pulumi/pulumi";
 import { replacesAllMasters, takesSnapshots } from "../checks/masterReplacement";
-import type { PreviousCluster } from "../previousCluster";
 import type { Run } from "../run";
 
 /** If all masters are replaced, their local snapshots go with them. @throws RunError if no new master can take one */
-export async function snapshotOnNewMaster(run: Run, previous: PreviousCluster): Promise<void> {
+export async function snapshotOnNewMaster(run: Run): Promise<void> {
+    const { previous } = await run.checked;
     if (!replacesAllMasters(run.plan, previous) || !takesSnapshots(run.plan)) {
         return;
     }

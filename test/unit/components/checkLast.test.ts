@@ -1,5 +1,5 @@
 import { strict as assert } from "node:assert";
-import { checkLast, findingsOf } from "../../../components/cluster/phases/checkLast";
+import { findingsOf, waitForChangedHosts } from "../../../components/cluster/phases/checkLast";
 import { HostRunner, NotReached } from "../../../components/ssh/hostRunner";
 import { UnusableKey } from "../../../components/ssh/loginKey";
 import { planCluster } from "../../../config/clusterPlan";
@@ -42,9 +42,8 @@ describe("the last check of a run", () => {
         Object.assign(console, { log() {}, warn() {} }); // where Pulumi writes without an engine
         const login = (host: string) => ({ connection: { host }, elevation: { how: "root" } });
         const recorded = { hosts: [{ name: "w3", steps: [] }], mustWork };
-        const done = checkLast({ plan, inputs: { access: { login }, runner: { name: "command" } } }, previous, {
-            recorded,
-        });
+        const inputs = { access: { login }, runner: { name: "command" } };
+        const done = waitForChangedHosts({ plan, inputs, checked: { previous } }, { recorded });
         return done.finally(() => Object.assign(console, { log: original.log, warn: original.warn }));
     }
 
