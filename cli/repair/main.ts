@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { placesOf } from "../../components/hostFiles/places";
 import { type ClusterStatus, networkParts } from "../../components/hostReport/clusterStatus";
-import { isPassing } from "../../components/hostReport/finding";
+import { isTransient } from "../../components/hostReport/finding";
 import { isLacking } from "../../components/hostReport/nodeDifferences";
 import type { NetworkProblem } from "../../components/hostReport/podNetwork";
 import { problemsOf } from "../../components/hostReport/problems";
@@ -112,7 +112,7 @@ async function settledStatus(stack: Stack, hosts: ClusterHosts, before: ClusterS
         const status = await statusWith(stack, hosts);
         const starts = networkProblemsOf(status).some(
             ({ node = "", ...finding }) =>
-                isPassing(finding) || !known.get(node)?.some(({ words }) => words === finding.words),
+                isTransient(finding) || !known.get(node)?.some(({ words }) => words === finding.words),
         );
         if (!starts || Date.now() >= end) {
             return status;

@@ -1,4 +1,3 @@
-import { repairCommand } from "../../components/hostReport/advice";
 import type { ClusterStatus, HostStatus } from "../../components/hostReport/clusterStatus";
 import { lacksBlockingTaint, type NodeDifference } from "../../components/hostReport/nodeDifferences";
 import { consequences, problemsOf } from "../../components/hostReport/problems";
@@ -42,8 +41,8 @@ export function planRepairs(status: ClusterStatus, names: string[]): RepairPlan 
         const isRepaired = (finding: Finding): boolean =>
             following.some(({ words }) => words === finding.words) ||
             (planned !== undefined &&
-                advisesRepair(finding, name, status) &&
-                (planned.mayRebuildMember || !finding.advice.includes("rebuilds")));
+                advisesRepair(finding) &&
+                (planned.mayRebuildMember || finding.remediedBy !== "rebuild"));
         return [name, isChosen(name) ? findings.filter((finding) => !isRepaired(finding)) : []];
     });
     const tainted = repairs.filter(({ createsNode, givesNode }) => createsNode || givesNode.some(lacksBlockingTaint));
@@ -56,14 +55,15 @@ export function problemsAfter(failed: string[], status: ClusterStatus): Map<stri
     const problems = problemsOf(status);
     for (const name of failed) {
         const advice = `fix the cause that the failed repair of ${name} has named above`;
-        const withAdvice = (one: Finding): Finding => (advisesRepair(one, name, status) ? { ...one, advice } : one);
+        const withAdvice = (one: Finding): Finding =>
+            advisesRepair(one) ? { level: one.level, words: one.words, advice } : one;
         problems.set(name, (problems.get(name) ?? []).map(withAdvice));
     }
     return problems;
 }
 
-function advisesRepair({ advice }: Finding, name: string, status: ClusterStatus): boolean {
-    return advice.startsWith(`run '${repairCommand(status, name)}'`);
+function advisesRepair({ remediedBy }: Finding): boolean {
+    return remediedBy === "repair" || remediedBy === "rebuild";
 }
 
 /** Whether the host was down, and all its services are started. */

@@ -9,6 +9,9 @@ import { drawTopology } from "./topology";
 
 type Form = Partial<Record<"json" | "html" | "svg", boolean>>;
 
+/** The JSON is a public interface, and these are not part of it. */
+const internalFields = ["remediedBy"];
+
 export async function run(stack: Stack, form: Form): Promise<number> {
     const status = await statusWith(stack, stack.hosts());
     const problems = problemsOf(status);
@@ -18,10 +21,14 @@ export async function run(stack: Stack, form: Form): Promise<number> {
 
 function render(status: ClusterStatus, problems: Map<string, Finding[]>, { json, html, svg }: Form): string {
     if (json) {
-        return JSON.stringify({ ...status, problems: Object.fromEntries(problems) }, null, 2);
+        return JSON.stringify({ ...status, problems: Object.fromEntries(problems) }, withoutInternalFields, 2);
     }
     if (html) {
         return pageOf(status, problems, new Date());
     }
     return svg ? drawTopology(status, problems) : inWords(status, problems);
+}
+
+function withoutInternalFields(key: string, value: unknown): unknown {
+    return internalFields.includes(key) ? undefined : value;
 }

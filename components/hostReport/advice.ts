@@ -1,5 +1,6 @@
 import { commandLine } from "../../config/commandLine";
 import { type ClusterStatus, type HostStatus, isReady } from "./clusterStatus";
+import type { Advice } from "./finding";
 import type { Difference } from "./hostAnswer";
 import { isLacking, lacksBlockingTaint, type NodeDifference } from "./nodeDifferences";
 import { hasInvalidCertificate, healthyMembers, repairOf } from "./repairs";
@@ -7,6 +8,11 @@ import { hasInvalidCertificate, healthyMembers, repairOf } from "./repairs";
 /** @param name default: all hosts */
 export function repairCommand({ stack }: Pick<ClusterStatus, "stack">, name?: string): string {
     return commandLine("repair", `${name ? `${name} ` : ""}--stack ${stack}`);
+}
+
+/** For a finding that a repair of this host removes. @param more continues the sentence */
+export function runRepair(status: ClusterStatus, name: string, more = ""): Exclude<Advice, string> {
+    return { advice: `run '${repairCommand(status, name)}'${more}`, remediedBy: "repair" };
 }
 
 /** Tells how to read the log of a static pod without an API server. */
@@ -28,20 +34,24 @@ export const adviceOn = {
             : "make your load balancer forward to the masters of 'pulumi stack output backends'";
     },
 
-    missingNode(name: string, status: ClusterStatus): string {
-        return `run '${repairCommand(status, name)}'. If a cloud controller has deleted the Node, first correct its name or providerId`;
+    missingNode(name: string, status: ClusterStatus): Advice {
+        return runRepair(
+            status,
+            name,
+            ". If a cloud controller has deleted the Node, first correct its name or providerId",
+        );
     },
 
-    unreadyNode(host: HostStatus, status: ClusterStatus): string {
+    unreadyNode(host: HostStatus, status: ClusterStatus): Advice {
         const advice = lacksNetwork(host)
             ? `its network add-on must be installed, and run there: 'kubectl get pods --all-namespaces --field-selector spec.nodeName=${host.name}' lists its pods`
             : "run 'systemctl restart containerd kubelet' on this host; if it stays, 'journalctl -u kubelet' there says why";
         return repairFirst(host, status) ?? advice;
     },
 
-    kubeletCertificate({ name, paused }: HostStatus, status: ClusterStatus): string {
+    kubeletCertificate({ name, paused }: HostStatus, status: ClusterStatus): Advice {
         if (!status.needsRunForCertificates) {
-            return `run '${repairCommand(status, name)}', which gives it a new one`;
+            return runRepair(status, name, ", which gives it a new one");
         }
         return paused
             ? "remove 'paused' from its entry or its pool, and run 'pulumi up'"
@@ -58,35 +68,38 @@ export const adviceOn = {
         return resources[condition] ?? `'kubectl describe node ${name}' shows who has set it, and why`;
     },
 
-    nodeDifference(difference: NodeDifference, name: string, status: ClusterStatus): string {
+    nodeDifference(difference: NodeDifference, name: string, status: ClusterStatus): Advice {
         if (status.noNodeForPods && lacksBlockingTaint(difference)) {
-            return `run '${repairCommand(status, name)}' only if your pods tolerate that: the configured taints leave no node for other pods. To keep them on ${name}, give it 'taints: []' in the stack file, and run 'pulumi up'`;
+            const caveat = ` only if your pods tolerate that: the configured taints leave no node for other pods. To keep them on ${name}, give it 'taints: []' in the stack file, and run 'pulumi up'`;
+            return runRepair(status, name, caveat);
         }
         if (difference.kind === "exclusion") {
-            return `run '${repairCommand(status, name)}', which removes the label; to keep it, add it to the labels of ${name} in the stack file`;
+            return runRepair(
+                status,
+                name,
+                `, which removes the label; to keep it, add it to the labels of ${name} in the stack file`,
+            );
         }
         if (isLacking(difference)) {
             const edit = difference.kind === "role" ? "" : "; if it is new in the stack file, run 'pulumi up'";
-            return `run '${repairCommand(status, name)}'${edit}`;
+            return runRepair(status, name, edit);
         }
         return difference.kind === "other taint"
             ? `run 'kubectl taint node ${name} ${difference.value}-', or add it to the taints of ${name} in the stack file`
             : `if a run has stopped, run 'pulumi up'; else run 'kubectl uncordon ${name}', or set 'drained: true' on it`;
     },
 
-    changeByHand({ kind, setting, restorable, harm }: Difference, name: string, status: ClusterStatus): string {
+    changeByHand({ kind, setting, restorable, harm }: Difference, name: string, status: ClusterStatus): Advice {
         if (harm) {
             return harm.advice;
         }
-        const undo = restorable
-            ? `run '${repairCommand(status, name)}'`
-            : kind === "new"
-              ? `run 'mv ${setting} /root/' on this host`
-              : "restore it from a backup of this host";
-        return `${undo}; or accept that with '/usr/local/lib/kubeadm-ha/step accept-changes </dev/null' on this host`;
+        const accept = "; or accept that with '/usr/local/lib/kubeadm-ha/step accept-changes </dev/null' on this host";
+        const undo =
+            kind === "new" ? `run 'mv ${setting} /root/' on this host` : "restore it from a backup of this host";
+        return restorable ? runRepair(status, name, accept) : `${undo}${accept}`;
     },
 
-    apiServer(host: HostStatus, status: ClusterStatus): string {
+    apiServer(host: HostStatus, status: ClusterStatus): Advice {
         if (host.etcd && !host.etcd.hasLeader) {
             return "follow the advice for its etcd member";
         }
@@ -96,9 +109,10 @@ export const adviceOn = {
         );
     },
 
-    silentMember(host: HostStatus, status: ClusterStatus): string {
+    silentMember(host: HostStatus, status: ClusterStatus): Advice {
         if (repairOf(host, status)?.mayRebuildMember) {
-            return `run '${repairCommand(status, host.name)}': if the member does not start, that rebuilds it from the others`;
+            const effect = ": if the member does not start, that rebuilds it from the others";
+            return { ...runRepair(status, host.name, effect), remediedBy: "rebuild" };
         }
         return healthyMembers(status).length > 0
             ? "follow the other advice for this host first"
@@ -112,13 +126,13 @@ export function lacksNetwork({ node }: HostStatus): boolean {
 }
 
 /** A stopped service, an invalid certificate or a changed file is the likely cause of any other problem. */
-function repairFirst(host: HostStatus, status: ClusterStatus): string | undefined {
+function repairFirst(host: HostStatus, status: ClusterStatus): Advice | undefined {
     const { starts = [], restores = [] } = repairOf(host, status) ?? {};
     const hasOwnAdvice = [...host.stoppedUnits, ...(host.restartingUnits ?? [])].find((unit) => !starts.includes(unit));
     if (hasOwnAdvice || hasInvalidCertificate(host)) {
         return `follow the advice for its ${hasOwnAdvice ?? "kubelet"}`;
     }
-    return starts.length + restores.length > 0 ? `run '${repairCommand(status, host.name)}'` : undefined;
+    return starts.length + restores.length > 0 ? runRepair(status, host.name) : undefined;
 }
 
 /** While the endpoint works, a member without a leader is only cut off from the others. */

@@ -6,14 +6,23 @@ export interface Finding {
     words: string;
     /** What to do; empty if `words` says it. */
     advice: string;
+    /** "time": it is likely to pass by itself. "repair": the command of that name, for this host. "rebuild": a repair that may rebuild its etcd member. */
+    remediedBy?: "time" | "repair" | "rebuild";
 }
 
-/** The advice for what is likely to pass by itself. */
-export const inAMinute = "run this again in a minute";
+export type Advice = string | Pick<Finding, "advice" | "remediedBy">;
 
-export function isPassing({ advice }: Finding): boolean {
-    return advice === inAMinute;
+export const inAMinute: Advice = { advice: "run this again in a minute", remediedBy: "time" };
+
+export function isTransient({ remediedBy }: Finding): boolean {
+    return remediedBy === "time";
 }
 
-export const red = (words: string, advice: string): Finding => ({ level: "red", words, advice });
-export const yellow = (words: string, advice: string): Finding => ({ level: "yellow", words, advice });
+export const red = (words: string, advice: Advice): Finding => ({ level: "red", words, ...fieldsOf(advice) });
+export const yellow = (words: string, advice: Advice): Finding => ({ level: "yellow", words, ...fieldsOf(advice) });
+
+export function fieldsOf(what: Advice): Pick<Finding, "advice" | "remediedBy"> {
+    return typeof what === "string"
+        ? { advice: what }
+        : { advice: what.advice, ...(what.remediedBy && { remediedBy: what.remediedBy }) };
+}

@@ -1,7 +1,7 @@
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { pauseInWords } from "../nodes/pauseRecord";
 import { failedAtInWords } from "../ssh/failure";
-import { type Finding, red, yellow } from "./finding";
+import { type Advice, type Finding, fieldsOf, red, yellow } from "./finding";
 import type { NodeAnswer } from "./hostAnswer";
 
 const day = 86_400_000;
@@ -32,7 +32,7 @@ export function earliestCertificateEnd({ kubeadm }: ClusterPlan, { created, hear
 /** Says that a worker is behind or off, which is what the user expects. */
 export function pauseProblems(
     { lacks, certificateEnd }: PauseStatus,
-    host: { failedAt?: Parameters<typeof failedAtInWords>[0]; hasJoined: boolean; renewal: string },
+    host: { failedAt?: Parameters<typeof failedAtInWords>[0]; hasJoined: boolean; renewal: Advice },
     now: number,
 ): Finding[] {
     const resume = `${host.failedAt ? "switch it on, " : ""}remove 'paused' from its entry or its pool, and run 'pulumi up'`;
@@ -42,13 +42,14 @@ export function pauseProblems(
     const expires = certificateEnd !== undefined && Date.parse(certificateEnd) - now < notice * day;
     const hasExpired = expires && Date.parse(certificateEnd) < now;
     const [known, guessed] = hasExpired ? ["has expired", "may have expired"] : ["expires", "may expire"];
+    const renewal = host.failedAt ? `switch it on, then ${fieldsOf(host.renewal).advice}` : host.renewal;
     return [
         ...(expires
             ? [
                   red(
                       `its kubelet's certificate ${host.failedAt ? guessed : known} on ${certificateEnd.slice(0, 10)}`,
                       hasExpired
-                          ? `${host.failedAt ? "switch it on, then " : ""}${host.renewal}`
+                          ? renewal
                           : `start its kubelet before that day, which renews it; afterwards, ${resume}`,
                   ),
               ]

@@ -7,7 +7,7 @@ import {
     networkAddonNames,
     networkAddons,
 } from "../../config/networkAddons";
-import { type Finding, inAMinute, type Level, red, yellow } from "./finding";
+import { type Finding, fieldsOf, inAMinute, type Level, red, yellow } from "./finding";
 import type { HostAnswer, NodeAnswer, PodAnswer, WorkloadAnswer } from "./hostAnswer";
 import { isKnownToFlannel } from "./nodeDifferences";
 
@@ -84,7 +84,7 @@ function podsWithoutNetwork({ sandboxes = [] }: HostAnswer, now: number): Networ
             level: isNew ? "yellow" : "red",
             words: `its pod ${name} cannot get a network: ${message}`,
             // A node is Ready before flannel has started and written this file.
-            advice: isNew && message.includes("subnet.env") ? inAMinute : adviceOnSandbox(node, message),
+            ...fieldsOf(isNew && message.includes("subnet.env") ? inAMinute : adviceOnSandbox(node, message)),
         };
     });
 }

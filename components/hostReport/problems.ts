@@ -1,7 +1,7 @@
 import { commandLine } from "../../config/commandLine";
 import { fullEtcd } from "../hostFiles/etcdQuota";
 import { failedAtInWords } from "../ssh/failure";
-import { adviceForSilentHost, adviceOn, lacksQuorum, logOf, repairCommand } from "./advice";
+import { adviceForSilentHost, adviceOn, lacksQuorum, logOf, repairCommand, runRepair } from "./advice";
 import {
     type ClusterStatus,
     type EtcdStatus,
@@ -139,7 +139,7 @@ function problemsInPause(host: HostStatus, pause: PauseStatus, status: ClusterSt
     const own = failedAt || !hasJoined ? [] : problemsInUse(asIfUpToDate, status, now);
     return [
         ...pauseProblems(pause, { failedAt, hasJoined, renewal: adviceOn.kubeletCertificate(host, status) }, now),
-        ...own.map(({ words, advice }) => yellow(words, advice)),
+        ...own.map(({ words, ...advice }) => yellow(words, advice)),
     ];
 }
 
@@ -177,7 +177,7 @@ function reportedProblems(host: HostStatus, status: ClusterStatus, now: number):
     if (ofMembership.length > 0) {
         return ofMembership;
     }
-    const repair = `run '${repairCommand(status, name)}'`;
+    const repair = runRepair(status, name);
     return [
         ...faults.map(({ words, advice }) => red(words, advice)),
         ...stoppedUnits(host, status),
@@ -349,7 +349,7 @@ function forwardingProblems(
     status: ClusterStatus,
 ): Finding[] {
     const advice = repairOf(host, status)
-        ? `run '${repairCommand(status, host.name)}'`
+        ? runRepair(status, host.name)
         : "run 'systemctl restart kubeadm-ha-load-balancer' on this host";
     return down.length < backends.length && !forwards ? [red("its nginx does not forward connections", advice)] : [];
 }

@@ -1,6 +1,6 @@
-import { adviceOn, repairCommand } from "./advice";
+import { adviceOn, runRepair } from "./advice";
 import type { ClusterStatus, HostStatus } from "./clusterStatus";
-import { type Finding, red, yellow } from "./finding";
+import { type Advice, type Finding, red, yellow } from "./finding";
 import { hasInvalidCertificate, mayStart, restoresObstacle } from "./repairs";
 
 /** The services that do not run, each with its cause if the host knows it. */
@@ -10,7 +10,7 @@ export function stoppedUnits(host: HostStatus, status: ClusterStatus): Finding[]
         if (cause) {
             return red(`kubelet does not run: ${cause.words}`, cause.advice);
         }
-        const repair = `run '${repairCommand(status, host.name)}'`;
+        const repair = runRepair(status, host.name);
         return host.failingUnits?.includes(unit)
             ? red(`${unit} does not run: it ends after each start`, mayStart(host, unit) ? repair : journalOf(unit))
             : red(`${unit} does not run`, repair);
@@ -38,13 +38,13 @@ export function kubeletCertificateProblems(host: HostStatus, status: ClusterStat
     return [level(`its kubelet's client certificate ${validityOf(host)}`, adviceOn.kubeletCertificate(host, status))];
 }
 
-function kubeletCause(host: HostStatus, status: ClusterStatus): Pick<Finding, "words" | "advice"> | undefined {
+function kubeletCause(host: HostStatus, status: ClusterStatus): { words: string; advice: Advice } | undefined {
     const ofCertificate = hasInvalidCertificate(host)
         ? { words: `its client certificate ${validityOf(host)}`, advice: adviceOn.kubeletCertificate(host, status) }
         : undefined;
     const { kubeletObstacle: obstacle } = host;
     return obstacle && restoresObstacle(host)
-        ? { ...obstacle, advice: `run '${repairCommand(status, host.name)}'` }
+        ? { ...obstacle, advice: runRepair(status, host.name) }
         : (obstacle ?? ofCertificate);
 }
 

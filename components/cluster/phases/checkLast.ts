@@ -6,7 +6,7 @@ import { masked } from "../../../config/validation/secrets";
 import { lacksNetwork } from "../../hostReport/advice";
 import { type ClusterStatus, type HostStatus, isReady } from "../../hostReport/clusterStatus";
 import { ClusterWatch } from "../../hostReport/clusterWatch";
-import { type Finding, isPassing } from "../../hostReport/finding";
+import { type Finding, isTransient } from "../../hostReport/finding";
 import { problemsOf, serviceProblems } from "../../hostReport/problems";
 import { resolved } from "../../pulumi/resolved";
 import { waitFor } from "../../pulumi/waiting";
@@ -184,7 +184,7 @@ export function findingsOf(status: ClusterStatus, leaving: PreviousHost[]): Name
         unknownMembers: status.unknownMembers.filter(stays),
     };
     return [...problemsOf(known)].flatMap(([name, all]) =>
-        all.filter((one) => !isPassing(one)).map((one) => ({ ...one, name })),
+        all.filter((one) => !isTransient(one)).map((one) => ({ ...one, name })),
     );
 }
 
