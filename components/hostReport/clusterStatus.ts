@@ -85,7 +85,7 @@ export interface HostStatus {
     /** Those that run at this moment, but have been restarted again and again. */
     restartingUnits?: string[];
     /** Why its kubelet cannot start, if no repair helps: an argument, swap or a disk. */
-    kubeletObstacle?: { words: string; advice: string };
+    kubeletObstacle?: { words: string; advice: string; causingFiles: string[] };
     /** Its client certificate. "due": a kubelet that works would have renewed it. The end is RFC 3339. */
     kubeletCertificate?: { state: "valid" | "due" | "expired" | "unreadable"; end?: string };
     /** What else the next boot would break, such as swap in fstab. */
@@ -275,9 +275,10 @@ function hostStatusOf(
 
 function kubeletOf({ facts }: HostAnswer): Pick<HostStatus, "kubeletObstacle" | "kubeletCertificate"> {
     const { "kubelet-obstacle": words, "kubelet-advice": advice } = facts;
+    const obstacle = { words, advice, causingFiles: wordsOf(facts["kubelet-obstacle-files"]) };
     const [state, end] = wordsOf(facts["kubelet-certificate"]);
     const certificate = { state, ...(end && { end: dateOf(end) }) } as HostStatus["kubeletCertificate"];
-    return { ...(words && { kubeletObstacle: { words, advice } }), ...(state && { kubeletCertificate: certificate }) };
+    return { ...(words && { kubeletObstacle: obstacle }), ...(state && { kubeletCertificate: certificate }) };
 }
 
 /** The version is that of the Node, because a paused worker's upgrade may have been interrupted. */

@@ -57,7 +57,7 @@ export function mayStart(host: HostStatus, unit: string): boolean {
 
 /** Whether the file that keeps its kubelet from starting is one that a repair restores. */
 export function restoresObstacle({ kubeletObstacle, differences }: HostStatus): boolean {
-    return differences.some(({ restorable, setting }) => restorable && kubeletObstacle?.advice.includes(`${setting} `));
+    return differences.some(({ restorable, setting }) => restorable && kubeletObstacle?.causingFiles.includes(setting));
 }
 
 export function hasInvalidCertificate({ kubeletCertificate }: HostStatus): boolean {

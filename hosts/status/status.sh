@@ -115,8 +115,11 @@ keeps_restarting() {
 
 # tell_kubelet_obstacle FAILING-SERVICES: a kubelet that somebody has stopped may start in spite of a full disk.
 tell_kubelet_obstacle() {
-  local words advice
-  IFS=$'\t' read -r _ words advice < <(diagnose_kubelet && if [[ "$1 " == *' kubelet '* ]]; then grep '^red' <<<"$disks"; fi) || return 0
+  local found words advice
+  found=$(diagnose_kubelet && if [[ "$1 " == *' kubelet '* ]]; then grep '^red' <<<"$disks"; fi) || true
+  [ -n "$found" ] || return 0
+  IFS=$'\t' read -r _ words advice <<<"$found"
+  grep '^fact' <<<"$found" || true
   fact kubelet-advice "$advice"
   fact kubelet-obstacle "$words"
 }

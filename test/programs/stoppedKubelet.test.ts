@@ -139,6 +139,17 @@ describe("status and repair of a kubelet that does not run, with the real kubele
         assert.match(told(status()), /unrecognized feature gate: AppArmor\) => remove AppArmor from \/etc\/default/);
     });
 
+    it("advises a repair if that restores the file with the flag", () => {
+        host.write("etc/default/kubelet", "KUBELET_EXTRA_ARGS=--pod-infra-container-image=x\n");
+        const found = status();
+        const restoring = (setting: string): ClusterStatus => ({
+            ...found,
+            hosts: [{ ...found.hosts[0], differences: [{ kind: "changed", setting, restorable: true }] }],
+        });
+        assert.match(told(restoring("/etc/default/kubelet")), /rejects its arguments .* => run '.*repair/);
+        assert.match(told(restoring("/etc/containerd/config.toml")), /rejects its arguments .* => remove --pod-infra/);
+    });
+
     it("names swap unless kubelet allows it, and a full disk", () => {
         host.write("proc/swaps", "Filename\n/swap file\n");
         assert.match(told(status()), /^red kubelet does not run: swap is on.* => set 'swap: disable'/);

@@ -8,7 +8,7 @@ readonly lib_kubelet_diagnosis=1
 . "$STEP_LIB/node/kubelet.sh"
 . "$STEP_LIB/node/swap.sh"
 
-# Prints a finding if kubelet cannot start, and no restart would help.
+# Prints a finding if kubelet cannot start, and no restart would help. A fact follows it, if files are the cause.
 # Source: Kubernetes, pkg/kubelet/cm/container_manager_linux.go (NewContainerManager)
 diagnose_kubelet() {
   local unit arguments error
@@ -16,6 +16,7 @@ diagnose_kubelet() {
   error=$(rejection_by kubelet "$arguments")
   if [ -n "$error" ]; then
     finding red "kubelet rejects its arguments ($error)" "$(how_to_remove_argument "$unit" "$error")"
+    fact kubelet-obstacle-files "$(files_with_argument "$unit" "$error" | tr '\n' ' ')"
   elif swap_is_on && [[ ${SWAP_ALLOWED:-} != yes && ! -e $swap_drop_in ]] && ! allows_swap "$arguments"; then # the drop-in switches swap off
     finding red "swap is on, which kubelet's settings do not allow" \
       "set 'swap: disable' and run 'pulumi up'; or run 'swapoff --all' on this host, which lasts until its next boot"

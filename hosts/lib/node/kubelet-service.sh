@@ -81,16 +81,28 @@ rejection_by() {
 # values_of NAME ARGUMENTS
 values_of() { sed -n -e "s/^--$1=//p" -e "/^--$1\$/{n;p}" <<<"$2"; }
 
-# how_to_remove_argument UNIT ERROR: names the files that have the argument or feature gate of kubelet's error.
-how_to_remove_argument() {
-  local name file files=() accept=''
-  name=$(grep -oE -- '--[a-z][a-z0-9_-]+|\b([A-Z]+[a-z0-9]+){2,}[A-Z]*\b' <<<"$2" | head -n 1) || true
+# argument_in ERROR: prints the argument or feature gate that kubelet's error names, if there is one.
+argument_in() { grep -oE -- '--[a-z][a-z0-9_-]+|\b([A-Z]+[a-z0-9]+){2,}[A-Z]*\b' <<<"$1" | head -n 1 || true; }
+
+# files_with_argument UNIT ERROR: prints the files that have it.
+files_with_argument() {
+  local name file
+  name=$(argument_in "$2")
+  [ -n "$name" ] || return 0
   while read -r file; do
-    if [ -z "$name" ] || ! grep -qsE -- "^[^#;]*$name([^a-zA-Z0-9-]|\$)" "$file"; then continue; fi
-    files+=("$file")
+    if grep -qsE -- "^[^#;]*$name([^a-zA-Z0-9-]|\$)" "$file"; then echo "$file"; fi
+  done < <(environment_files_of "$1" && sed -En 's/^(FragmentPath|DropInPaths)=//p' <<<"$1" | tr ' ' '\n')
+}
+
+# how_to_remove_argument UNIT ERROR
+how_to_remove_argument() {
+  local name file files accept=''
+  name=$(argument_in "$2")
+  mapfile -t files < <(files_with_argument "$1" "$2")
+  for file in "${files[@]}"; do
     # Otherwise, a repair would bring it back.
     if grep -qsF -- "$name" "$recorded_files$file"; then accept=" and '/usr/local/lib/kubeadm-ha/step accept-changes </dev/null'"; fi
-  done < <(environment_files_of "$1" && sed -En 's/^(FragmentPath|DropInPaths)=//p' <<<"$1" | tr ' ' '\n')
+  done
   if [ "${#files[@]}" = 0 ]; then
     echo "remove it from the file that 'systemctl cat kubelet' on this host shows, and run 'systemctl daemon-reload' there"
   else
