@@ -17,7 +17,9 @@ export async function shownKey(server: SshServer, bastion?: Client, type?: strin
     const serverHostKey = (
         type === "ssh-rsa" ? ["rsa-sha2-512", type] : type ? [type] : usable
     ) as ServerHostKeyAlgorithm[];
-    const sock = bastion && (await within(patienceSeconds, "the bastion did not reach it", forwarded(bastion, server)));
+    const sock =
+        bastion &&
+        (await within(patienceSeconds, "unreachable", "the bastion did not reach it", forwarded(bastion, server)));
     const client = new Client();
     const shown = new Promise<HostKey>((resolve, reject) => {
         const hostVerifier = (key: Buffer): boolean => {
@@ -37,7 +39,7 @@ export async function shownKey(server: SshServer, bastion?: Client, type?: strin
         });
     });
     try {
-        return await within(patienceSeconds, "it did not answer", shown);
+        return await within(patienceSeconds, "unreachable", "it did not answer", shown);
     } catch (error) {
         const { message, code } = error as NodeJS.ErrnoException;
         // OpenSSH has algorithms that the SSH library lacks.

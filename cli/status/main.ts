@@ -10,7 +10,7 @@ import { drawTopology } from "./topology";
 type Form = Partial<Record<"json" | "html" | "svg", boolean>>;
 
 /** The JSON is a public interface, and these are not part of it. */
-const internalFields = ["remediedBy", "causingFiles"];
+const internalFields = ["remediedBy", "causingFiles", "sshSymptom"];
 
 export async function run(stack: Stack, form: Form): Promise<number> {
     const status = await statusWith(stack, stack.hosts());

@@ -143,11 +143,10 @@ export function lacksQuorum({ hosts, endpointReady }: ClusterStatus): boolean {
 
 /** Only a host that is off may be lost: `lost: true` removes its etcd member, which needs a quorum. */
 export function adviceForSilentHost(
-    { name, role, silent = "", node, failedAt }: HostStatus,
+    { name, role, node, failedAt, sshSymptom }: HostStatus,
     status: ClusterStatus,
 ): string {
-    const [silence] = silent.split(" (the host said: "); // a banner can have any words
-    if (/waiting for handshake|timed out during banner exchange|did not finish/.test(silence)) {
+    if (sshSymptom === "slow") {
         return "it accepts connections, but is slow: look at its load, disk and network, then run this again";
     }
     if (failedAt === "command") {
@@ -159,10 +158,10 @@ export function adviceForSilentHost(
     if (failedAt !== "connection") {
         return `correct the user, the key or the password for sudo under 'ssh'; 'journalctl -u ssh -u sshd' on ${failedAt === "bastion" ? "the bastion" : name} says why it refuses`;
     }
-    if (/ECONNREFUSED|Connection refused/.test(silence)) {
+    if (sshSymptom === "refused") {
         return "it refuses connections: start its SSH server, and check 'ssh.port' and the firewall";
     }
-    if (!/E(HOST|NET)UNREACH|ETIMEDOUT|timed out|No route to host|did not (answer|reach)/.test(silence)) {
+    if (sshSymptom !== "unreachable") {
         return "check its address, its SSH server and the network to it";
     }
     if (lacksQuorum(status)) {

@@ -4,6 +4,7 @@ import { HostRunner } from "../ssh/hostRunner";
 import { lookWith, withLibraries } from "../ssh/hostScripts";
 import { loginSeconds } from "../ssh/loginFailure";
 import { type Login, runOnHosts } from "../ssh/runOnHosts";
+import type { Symptom } from "../ssh/symptom";
 import { type HostAnswer, parseAnswer } from "./hostAnswer";
 
 /** A script that looks at a host and changes nothing. */
@@ -20,6 +21,7 @@ export interface Question<Answer> {
 interface Unanswered<Answer> {
     silent: string;
     failedAt: FailedAt;
+    sshSymptom?: Symptom;
     /** What the script has reported before it failed. */
     partial?: Answer;
 }
@@ -62,8 +64,8 @@ export async function askHosts<Answer>(
             if ("stdout" in outcome) {
                 return { ...place, answer: parse(outcome.stdout) };
             }
-            const { failed, failedAt, partial } = outcome;
-            return { ...place, silent: failed, failedAt, ...(partial && { partial: parse(partial) }) };
+            const { failed, partial, ...how } = outcome;
+            return { ...place, silent: failed, ...how, ...(partial && { partial: parse(partial) }) };
         } catch (error) {
             return { ...place, silent: (error as Error).message, failedAt: "command" };
         }

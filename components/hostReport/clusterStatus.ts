@@ -2,6 +2,7 @@ import type { ClusterPlan } from "../../config/clusterPlan";
 import type { Role } from "../hostFiles/hostSettings";
 import type { Place, WantedNode } from "../hostFiles/places";
 import type { FailedAt } from "../ssh/failure";
+import type { Symptom } from "../ssh/symptom";
 import type { AskedHost } from "./askHosts";
 import { type PortStatus, portsOf } from "./forwardedPorts";
 import { type Difference, type HostAnswer, type NodeAnswer, parseAnswer, wordsOf } from "./hostAnswer";
@@ -56,6 +57,7 @@ export interface HostStatus {
     silent?: string;
     /** Set together with `silent`. */
     failedAt?: FailedAt;
+    sshSymptom?: Symptom;
     /** What is wrong with the machine, for example a full disk. */
     troubles?: HostAnswer["troubles"];
     /** "interrupted": `kubeadm init` or `kubeadm join` was interrupted. A load balancer has joined once it is installed. */
@@ -235,7 +237,7 @@ function hostStatusOf(
         role,
         address,
         ...(node && host.node && { node: nodeStatusOf(node, host.node) }),
-        ...("silent" in host && { silent: host.silent, failedAt: host.failedAt }),
+        ...("silent" in host && { silent: host.silent, failedAt: host.failedAt, sshSymptom: host.sshSymptom }),
         ...(troubles && { troubles }),
         ...(facts.membership && { membership: facts.membership as HostStatus["membership"] }),
         ...(facts["api-server"] && { apiServerReady: facts["api-server"] === "200" }),

@@ -1,3 +1,5 @@
+import type { Symptom } from "./symptom";
+
 /**
  * How far a command has come.
  * - connection: no SSH server answers at the address
@@ -12,6 +14,7 @@ export interface Failure {
     /** The reason, with what the host has said. */
     failed: string;
     failedAt: FailedAt;
+    sshSymptom?: Symptom;
     /** The complete lines of a report that has begun. */
     partial?: string;
 }

@@ -86,7 +86,9 @@ export class HostRunner {
             const stdout = await (limit ? unlessStuck(limit, ended, work) : ended);
             return stdout.trimEnd();
         } catch (error) {
-            throw error instanceof CommandFailed ? error : new Error(`${to.host}: ${reasonOf(error)}`);
+            throw error instanceof CommandFailed
+                ? error
+                : new Error(`${to.host}: ${reasonOf(error)}`, { cause: error });
         } finally {
             disconnect();
         }
@@ -233,5 +235,5 @@ function reasonOf(error: unknown): string {
 /** A slow host keeps printing, and one that hangs does not. A login script in a loop would print forever. */
 function unlessStuck(seconds: number, ended: Promise<string>, work: EventEmitter): Promise<string> {
     const words = "the command did not finish";
-    return within(4 * seconds, words, within(seconds, words, ended, work));
+    return within(4 * seconds, "slow", words, within(seconds, "slow", words, ended, work));
 }

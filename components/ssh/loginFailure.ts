@@ -16,10 +16,16 @@ export function lastWords(text: string): string {
     return lines.slice(-3).join(" ").slice(-400);
 }
 
+const beforeGreeting = " (the host said: ";
+
 /** Adds to the reason of a failed login what the host has said to its user, such as "System is booting up". */
 export function withGreeting(reason: string, greeting: string): string {
     const words = lastWords(greeting);
-    return words ? `${reason} (the host said: ${words})` : reason;
+    return words ? `${reason}${beforeGreeting}${words})` : reason;
+}
+
+export function withoutGreeting(reason: string): string {
+    return reason.split(beforeGreeting)[0];
 }
 
 /**

@@ -9,6 +9,7 @@ import { loginKeyOf, unlockedKey } from "./loginKey";
 import { begun, certificatesInAgent, OpenSshFiles } from "./openSshFiles";
 import { isCertificate, keysOfAgent, startAgent } from "./sshAgent";
 import { CommandFailed, Lines, type Listener, type Patience, type Started, within } from "./sshClient";
+import { TimedOut } from "./symptom";
 
 /** ssh logs this line before it sends a command. */
 const authenticated = /^Authenticated to .*/m;
@@ -69,13 +70,13 @@ export async function startWithOpenSsh(
         const { loggedIn, ended, exited, disconnect, greeting } = run(files, command, stdin, listener);
         cancelled.addEventListener("abort", disconnect);
         try {
-            await within(patience.login * hops.length, "the login did not finish", loggedIn);
+            await within(patience.login * hops.length, "slow", "the login did not finish", loggedIn);
         } catch (error) {
             disconnect();
             await exited;
             // The login may have ended at the last moment. Then the command may have begun, and must not be tried again.
             if (!authenticated.test(files.logOf(0))) {
-                throw failureOf(hops, files, (error as Error).message, greeting());
+                throw failureOf(hops, files, error as Error, greeting());
             }
         } finally {
             cancelled.removeEventListener("abort", disconnect);
@@ -138,17 +139,19 @@ function run(files: OpenSshFiles, command: string, stdin: string, listener: List
 }
 
 /** If a bastion fails, the hops behind it only find their connection closed. So the first complaint on the way counts. */
-function failureOf(hops: Connection[], files: OpenSshFiles, otherwise: string, greeting: string): Error {
+function failureOf(hops: Connection[], files: OpenSshFiles, otherwise: Error, greeting: string): Error {
     const logs = hops.map((_, index) => files.logOf(index));
     const index = logs.map((log) => complaintsIn(log) !== "").lastIndexOf(true);
     const where = index > 0 ? `the bastion ${hops[index].host}: ` : "";
-    const complaint = index < 0 ? otherwise : where + complaintsIn(logs[index]);
+    const cause = index < 0 ? otherwise : undefined;
+    const complaint = cause?.message ?? where + complaintsIn(logs[index]);
     const isRefused = logs.some((log) => log.includes("SSH2_MSG_NEWKEYS received") && !authenticated.test(log));
     // Behind a bastion, a host that is off times out with the same words. So the log must show a sign of the host itself.
-    const isSlow =
-        /timed out|did not finish/.test(complaint) && /Connection established|Remote protocol version/.test(logs[0]);
+    const isLate = cause instanceof TimedOut || complaint.includes("timed out");
+    const isSlow = isLate && /Connection established|Remote protocol version/.test(logs[0]);
     const isTurnedAway = logs[0].includes("kex_exchange_identification: banner line");
-    return new (isRefused ? RefusedLogin : isSlow || isTurnedAway ? NoLogin : Error)(withGreeting(complaint, greeting));
+    const Kind = isRefused ? RefusedLogin : isSlow || isTurnedAway ? NoLogin : Error;
+    return new Kind(withGreeting(complaint, greeting), cause && { cause });
 }
 
 /** Leaves out the progress, the advice on our temporary known_hosts file, and all that has not prevented the login. */

@@ -6,6 +6,7 @@ import { HostRunner, NotReached } from "./hostRunner";
 import { lastWords, loginSeconds, withGreeting } from "./loginFailure";
 import { CommandFailed } from "./sshClient";
 import { asRoot, type Elevation, stdinFor } from "./sudo";
+import { symptomOf } from "./symptom";
 
 export interface Login {
     connection: pulumi.Input<ConnectionArgs>;
@@ -90,7 +91,8 @@ export async function runOnHost(
             }
             return { stdout, ended: Date.now() };
         } catch (error) {
-            return failureOf(error as Error, output, report);
+            const sshSymptom = symptomOf(error as Error);
+            return { ...failureOf(error as Error, output, report), ...(sshSymptom && { sshSymptom }) };
         }
     };
     const first = await runWith(configured ?? saved);

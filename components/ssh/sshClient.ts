@@ -6,6 +6,7 @@ import { fingerprint, parseHostKey, usableTypes } from "../../config/schema/host
 import { agentOf, type Connection } from "./connection";
 import { NoLogin, RefusedLogin, silentFailure, withGreeting } from "./loginFailure";
 import { loginKeyOf } from "./loginKey";
+import { type Symptom, TimedOut } from "./symptom";
 
 export type { Connection };
 
@@ -102,7 +103,7 @@ export class SshClient {
         const opened = new Promise<Socket>((resolve, reject) => {
             socket.once("connect", () => resolve(socket)).once("error", reject);
         });
-        return within(this.patience.connect, "the host did not answer", opened).catch((error) => {
+        return within(this.patience.connect, "unreachable", "the host did not answer", opened).catch((error) => {
             socket.destroy();
             throw error;
         });
@@ -115,7 +116,8 @@ export class SshClient {
                 error ? reject(error) : resolve(channel),
             );
         });
-        return within(this.patience.connect, "the bastion did not reach the host", opened).catch((error) => {
+        const words = "the bastion did not reach the host";
+        return within(this.patience.connect, "unreachable", words, opened).catch((error) => {
             // Otherwise it would occupy one of the host's places for logins (MaxStartups in sshd_config).
             opened.then((channel) => channel.close()).catch(() => {});
             throw error;
@@ -130,7 +132,7 @@ export class SshClient {
         }
         const connected = this.connect(connection).catch((error: NodeJS.ErrnoException) => {
             const Kind = error instanceof RefusedLogin ? RefusedLogin : error instanceof NoLogin ? NoLogin : Error;
-            throw new Kind(`the bastion ${connection.host}: ${error.message || error.code}`);
+            throw new Kind(`the bastion ${connection.host}: ${error.message || error.code}`, { cause: error });
         });
         this.bastions.set(key, connected);
         const forget = (): boolean => this.bastions.get(key) === connected && this.bastions.delete(key);
@@ -249,10 +251,16 @@ export class Lines {
 }
 
 /** Rejects if the result takes longer. The time starts again with each "progress" event of `work`. */
-export function within<T>(seconds: number, words: string, result: Promise<T>, work?: EventEmitter): Promise<T> {
+export function within<T>(
+    seconds: number,
+    symptom: Symptom,
+    words: string,
+    result: Promise<T>,
+    work?: EventEmitter,
+): Promise<T> {
     let timer: NodeJS.Timeout;
     const late = new Promise<never>((_, reject) => {
-        timer = setTimeout(() => reject(new Error(`${words} within ${seconds} s`)), seconds * 1000);
+        timer = setTimeout(() => reject(new TimedOut(`${words} within ${seconds} s`, symptom)), seconds * 1000);
     });
     work?.on("progress", () => timer.refresh());
     return Promise.race([result, late]).finally(() => clearTimeout(timer));

@@ -211,7 +211,7 @@ describe("a host in trouble, at a real sshd", () => {
             const { words } = await status(`${joined}; ${hangs}; fill /var/log`, loginWith(), "lb").finally(() => {
                 timeouts.command = command;
             });
-            assert.match(words, /\/var\/log is full.*answers with an error: .*did not finish/s);
+            assert.match(words, /\/var\/log is full.*answers with an error: .*did not finish.*but is slow/s);
             assert.doesNotMatch(words, /nginx does not forward/);
         });
     });
@@ -231,14 +231,14 @@ describe("a host in trouble, at a real sshd", () => {
                 const login = loginWith({ ...changes, ...(client === "OpenSSH" && { openSsh: {} }) });
                 const runner = new HostRunner({ connect: 3, login: 5 });
                 const [outcome] = await runOnHosts([{ ...login, command: "false", stdin: "" }], { runner });
-                return outcome.failedAt;
+                return [outcome.failedAt, outcome.sshSymptom].join(" ").trim();
             };
             troubled.has("");
             const cases = {
-                "no port": [{ port: await freePort(host) }, "connection"],
+                "no port": [{ port: await freePort(host) }, "connection refused"],
                 "a tunnel to nothing": [{ port: await portOf((socket) => socket.end()) }, "connection"],
                 reinstalled: [{ hostKey: keys.publicKey("other") }, "host-key"],
-                slow: [{ port: await portOf(() => {}) }, "login"],
+                slow: [{ port: await portOf(() => {}) }, "login slow"],
                 busy: [{ port: await portOf((socket) => socket.end("Exceeded MaxStartups\r\n")) }, "login"],
                 "wrong key": [{ privateKey: keys.text("other") }, "login"],
                 "a bastion that refuses": [{ proxy: loginWith({ user: "nobody-here" }).connection }, "bastion"],

@@ -9,11 +9,12 @@ import { statusOf } from "../../../components/hostReport/clusterStatus";
 import { parseAnswer } from "../../../components/hostReport/hostAnswer";
 import { problemsOf } from "../../../components/hostReport/problems";
 import type { FailedAt } from "../../../components/ssh/failure";
+import { symptomOf, TimedOut } from "../../../components/ssh/symptom";
 import { planCluster } from "../../../config/clusterPlan";
 import { smallCluster } from "../../support/configs/examples";
 import { assertGolden } from "../../support/golden";
 
-type Unanswered = { silent: string; failedAt: FailedAt };
+type Silence = string | Error | { message: string; failedAt: FailedAt };
 
 describe("status of a cluster", () => {
     const now = Date.parse("2027-01-01T00:00:00Z");
@@ -114,7 +115,7 @@ describe("status of a cluster", () => {
                     lb: balancer,
                     m1: master(1),
                     m2: master(0, "fact\treboot\tlinux-image-6.1"),
-                    m3: "192.0.2.13 was not reached: the host did not answer within 5 s",
+                    m3: new TimedOut("192.0.2.13 was not reached: the host did not answer within 5 s", "unreachable"),
                     w1: answer("fact\tmembership\tjoined", "fact\tstopped\tcontainerd"),
                 }),
             ),
@@ -128,21 +129,24 @@ describe("status of a cluster", () => {
     });
 
     it("advises 'lost: true' only for a host without a sign of life", () => {
-        const advisesLost = (silence: string | Unanswered, m1 = answer()): boolean =>
+        const advisesLost = (silence: Silence, m1 = answer()): boolean =>
             inWords(...examined({ lb: balancer, m1, m2: m1, m3: silence, w1: answer() })).includes("lost: true");
         // The words are those of components/ssh, of the library ssh2, and of OpenSSH's client.
         const off = [
-            "the host did not answer within 5 s",
+            new TimedOut("the host did not answer within 5 s", "unreachable"),
             "connect EHOSTUNREACH 192.0.2.13:22",
             "ssh: connect to host 192.0.2.13 port 22: Connection timed out",
         ];
         const on = [
             "Timed out while waiting for handshake",
             "Connection timed out during banner exchange",
-            "the command did not finish within 15 s",
+            new TimedOut("the command did not finish within 15 s", "slow"),
             "connect ECONNREFUSED 192.0.2.13:22",
             "All configured authentication methods failed (the host said: Idle sessions are timed out)",
-            { silent: "sudo: unable to connect to the log server: Connection timed out", failedAt: "command" as const },
+            {
+                message: "sudo: unable to connect to the log server: Connection timed out",
+                failedAt: "command" as const,
+            },
         ];
         assert.deepEqual(
             [...off, ...on].filter((silence) => advisesLost(silence)),
@@ -152,7 +156,7 @@ describe("status of a cluster", () => {
     });
 
     it("begins with a lost quorum, which 'lost: true' does not repair", () => {
-        const off = "the host did not answer within 5 s";
+        const off = new TimedOut("the host did not answer within 5 s", "unreachable");
         const survivor = (endpoint) =>
             answer("fact\tetcd-health\t", "fact\tetcd_server_has_leader\t0", `fact\tendpoint\t${endpoint}`);
         const words = (m2, m3, lb = answer()) => inWords(...examined({ lb, m1: off, m2, m3, w1: answer() }));
@@ -374,13 +378,16 @@ describe("status of a cluster", () => {
         return parseAnswer(lines.join("\n"));
     }
 
-    /** @param answers by host name; a text is the reason why there is no connection */
-    function examined(answers: Record<string, ReturnType<typeof answer> | string | Unanswered>, changes = {}) {
+    /** @param answers by host name; a text or an error is the reason why there is no connection */
+    function examined(answers: Record<string, ReturnType<typeof answer> | Silence>, changes = {}) {
         const plan = planCluster(smallCluster(changes));
         const asked = placesOf(plan).map(({ settings: _, ...place }): AskedHost => {
             const said = answers[place.name];
-            const failure = typeof said === "string" ? { silent: said, failedAt: "connection" as const } : said;
-            return "silent" in failure ? { ...place, ...failure } : { ...place, answer: failure };
+            const error = typeof said === "string" ? new Error(said) : said;
+            const how = { failedAt: "failedAt" in error ? error.failedAt : ("connection" as const) };
+            return "message" in error
+                ? { ...place, silent: error.message, ...how, sshSymptom: symptomOf(error as Error) }
+                : { ...place, answer: error };
         });
         const status = statusOf("prod", plan, asked);
         return [status, problemsOf(status, now)] as const;
