@@ -2,7 +2,8 @@ import { timeouts } from "../../components/hostReport/askHosts";
 import { type HostReport, reportOf } from "../../components/hostReport/checkReport";
 import { HostRunner } from "../../components/ssh/hostRunner";
 import { libraryScripts, lookWith } from "../../components/ssh/hostScripts";
-import { hostsAtOnce, runOnHosts } from "../../components/ssh/runOnHosts";
+import { hostsAtOnce } from "../../components/ssh/loginLimits";
+import { runOnHosts } from "../../components/ssh/runOnHosts";
 import type { ClusterHosts } from "../stack/clusterHosts";
 import { chosenPlaces, looksOf } from "./looks";
 

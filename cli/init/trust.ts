@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import type { Client } from "ssh2";
 import { knownAs } from "../../components/ssh/hostKeys";
-import { hostsAtOnce } from "../../components/ssh/runOnHosts";
+import { hostsAtOnce } from "../../components/ssh/loginLimits";
 import { fullPath, readText } from "../../config/files/readText";
 import { hostAndPortOf } from "../../config/schema/formats";
 import { byType, fingerprint, type HostKey, isUsable } from "../../config/schema/hostKey";

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type HostAnswer, parseAnswer } from "../../components/hostReport/hostAnswer";
 import { type PodNetwork, podNetworkOf } from "../../components/hostReport/podNetwork";
 import { lastLine } from "../../components/ssh/lastLine";
-import { hostsAtOnce } from "../../components/ssh/runOnHosts";
+import { hostsAtOnce } from "../../components/ssh/loginLimits";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { familyOf } from "../../config/schema/families";
 import { type Listing, listingOf, type TestPod } from "./listing";

@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { HostRunner } from "./hostRunner";
 import { loginSeconds } from "./loginFailure";
+import { Limiter, queriesAtOnce } from "./loginLimits";
 import { type HostCommand, type RunOptions, runOnHosts } from "./runOnHosts";
 import type { SshAccess } from "./sshAccess";
 
@@ -9,8 +10,7 @@ export type Fields<Name extends string> = Record<Name, string>;
 
 /** Lets the program use the cluster during a run. That goes over SSH, because this machine may not reach an API server. */
 export class AnyMaster {
-    /** The last query of each queue. By default, sshd drops connections if more than ten log in at a time. */
-    private readonly queues: Promise<unknown>[] = Array(4).fill(Promise.resolve());
+    private readonly queries = new Limiter(queriesAtOnce);
 
     /** @param names of the masters. The one that has answered last comes first. */
     constructor(
@@ -50,9 +50,7 @@ export class AnyMaster {
         const path = 'PATH="/usr/local/bin:$PATH"; k=$(command -v kubelet) && PATH="$(dirname "$k"):$PATH"';
         const environment = `${path}; export PATH KUBECONFIG=/etc/kubernetes/admin.conf KUBERC=off NO_PROXY="*"`;
         const command = { command: `sh -c '${environment}; head -c 0 $KUBECONFIG || exit; ${script}'`, stdin };
-        const answer = Promise.resolve(this.queues.shift()).then(() => this.run(command, loginSeconds + 60));
-        this.queues.push(answer.catch(() => {}));
-        return answer;
+        return this.queries.run(() => this.run(command, loginSeconds + 60));
     }
 
     /** Returns these fields of each object; a missing one is empty. @param what arguments of `kubectl get` that give a list */

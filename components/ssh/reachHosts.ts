@@ -2,7 +2,7 @@ import type { Connection } from "./connection";
 import type { Failure } from "./failure";
 import { HostRunner, NotReached } from "./hostRunner";
 import { UnusableKey } from "./loginKey";
-import { hostsAtOnce } from "./runOnHosts";
+import { hostsAtOnce, Limiter } from "./loginLimits";
 
 /** Seconds for all attempts on one host. A step's attempts would take 9 minutes if a host accepts connections, but stays silent. */
 export const loginTimeout = 240;
@@ -45,13 +45,8 @@ export async function reachHosts(
             }
         });
     };
-    const waiting = hosts.entries();
-    const work = async (): Promise<void> => {
-        for (const [name, to] of waiting) {
-            await reach(name, to);
-        }
-    };
-    await Promise.all(Array.from({ length: hostsAtOnce }, work));
+    const logins = new Limiter(hostsAtOnce);
+    await Promise.all([...hosts].map(([name, to]) => logins.run(() => reach(name, to))));
     await runner.close();
     return allRefuse() ? new Map() : failures;
 }

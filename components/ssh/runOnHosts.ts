@@ -4,6 +4,7 @@ import type { Connection, ConnectionArgs } from "./connection";
 import { beginsExplanation, type Failure, mayBeLost } from "./failure";
 import { HostRunner, NotReached } from "./hostRunner";
 import { lastWords, loginSeconds, withGreeting } from "./loginFailure";
+import { hostsAtOnce, Limiter } from "./loginLimits";
 import { CommandFailed } from "./sshClient";
 import { asRoot, type Elevation, stdinFor } from "./sudo";
 import { symptomOf } from "./symptom";
@@ -36,20 +37,11 @@ export interface RunOptions {
     say?: (words: string) => void;
 }
 
-/** Most hosts that have a connection at the same time. */
-export const hostsAtOnce = 50;
-
 /** Runs commands outside the engine, and returns their outcomes in the same order. */
 export async function runOnHosts(commands: HostCommand[], options: RunOptions): Promise<TimedOutcome[]> {
     const { runner = new HostRunner({ connect: 5, login: loginSeconds }), say } = options;
-    const outcomes: TimedOutcome[] = [];
-    const waiting = commands.entries();
-    const work = async (): Promise<void> => {
-        for (const [index, command] of waiting) {
-            outcomes[index] = await runOnHost(command, runner, say);
-        }
-    };
-    await Promise.all(Array.from({ length: hostsAtOnce }, work));
+    const logins = new Limiter(hostsAtOnce);
+    const outcomes = await Promise.all(commands.map((command) => logins.run(() => runOnHost(command, runner, say))));
     await runner.close();
     return outcomes;
 }

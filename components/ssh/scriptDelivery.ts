@@ -10,14 +10,12 @@ import type { Attempt } from "./attempt";
 import { type Connection, isSameLogin } from "./connection";
 import { HostRunner } from "./hostRunner";
 import { loginSeconds } from "./loginFailure";
+import { deliveriesAtOnce, Limiter } from "./loginLimits";
 import { unknownText } from "./projectFiles";
 import { CommandFailed } from "./sshClient";
 import type { FirstStep, LastOutputsOf, StepArgs } from "./stepRunner";
 import { type StoredScripts, sendAgain, withStoredScripts } from "./storedScripts";
 import { asRoot } from "./sudo";
-
-/** `--parallel` does not limit these logins, and sshd drops some if more than ten begin at once (MaxStartups). */
-const loginsAtOnce = 10;
 
 /** A first step as a `remote.Command`. */
 export interface FirstCommand extends FirstStep, Pick<StepArgs, "connection"> {
@@ -33,8 +31,7 @@ export interface FirstCommand extends FirstStep, Pick<StepArgs, "connection"> {
  */
 export class ScriptDelivery {
     private readonly runner = new HostRunner({ connect: 10, login: loginSeconds, command: 120 });
-    private readonly waiting: (() => void)[] = [];
-    private logins = 0;
+    private readonly logins = new Limiter(deliveriesAtOnce);
 
     constructor(
         private readonly state: Promise<LastOutputsOf>,
@@ -103,14 +100,10 @@ export class ScriptDelivery {
     }
 
     private async inTurn(login: () => Promise<unknown>): Promise<void> {
-        if (++this.logins > loginsAtOnce) {
-            await new Promise<void>((resolve) => this.waiting.push(resolve));
-        }
         try {
-            await login();
+            await this.logins.run(login);
         } finally {
-            this.waiting.shift()?.();
-            if (--this.logins === 0) {
+            if (this.logins.isIdle) {
                 await this.runner.close();
             }
         }

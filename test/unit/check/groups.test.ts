@@ -4,7 +4,8 @@ import { check } from "../../../cli/check/check";
 import { placesOf } from "../../../components/hostFiles/places";
 import { askHosts } from "../../../components/hostReport/askHosts";
 import { HostRunner } from "../../../components/ssh/hostRunner";
-import { hostsAtOnce, runOnHosts } from "../../../components/ssh/runOnHosts";
+import { hostsAtOnce } from "../../../components/ssh/loginLimits";
+import { runOnHosts } from "../../../components/ssh/runOnHosts";
 import { planCluster } from "../../../config/clusterPlan";
 import { smallCluster } from "../../support/configs/examples";
 
