@@ -1,5 +1,5 @@
-# prepare: installs everything that a node needs before kubeadm runs: kernel settings, containerd, kubelet, kubeadm,
-# images.
+# prepare: installs everything that a node needs before kubeadm runs: kernel settings, containerd, kubelet, kubeadm, images.
+# On a node that has joined, it also finishes interrupted work, renews expired certificates, and changes a worker's taints.
 # Source: https://kubernetes.io/docs/setup/production-environment/container-runtimes/,
 #         https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/install-kubeadm/
 set -euo pipefail
@@ -99,106 +99,144 @@ wipe_or_refuse() {
   refuse_other_name
 }
 
+refuse_skipped_work() {
+  refuse_forgotten_adoption
+  refuse_missed_phase
+  if [ "$CONTAINERD_UPGRADE" != yes ]; then refuse_old_containerd; fi
+  refuse_unfinished_containerd_upgrade
+}
+
+refuse_unfit_changes() {
+  refuse_other_role
+  if is_joined; then refuse_other_port; fi
+  refuse_other_node_ip
+  refuse_topology_change
+  if [ "$ROLE" != master ] || ! can_go_back; then refuse_unsupported_upgrade; fi
+  refuse_unfit_host
+  if is_new_host; then report_new_host check_joining_host; fi
+}
+
+accept_settings() {
+  if [ "$ROLE" = master ] && has_joined; then note_first_settings; fi
+  mv -f "$host_conf.new" "$host_conf"
+  carry_cluster_id
+}
+
+open_host_to_cluster() {
+  follow_selinux
+  if has_joined; then follow_firewall node keep; else follow_firewall node; fi # an adopted cluster ignores a new podSubnet
+  follow_network_manager
+}
+
+replace_received_files() {
+  if [ "$ROLE" = master ]; then forget_control_plane_files; fi
+  if [ "$ROLE" = etcd ] && is_member; then refuse_other_address "$(member_address)" "$ETCD_ADDRESS"; fi
+  if [ -e "$kubelet_arguments" ]; then
+    note_kubelet_arguments
+    former_taints=$(configured_taints)
+  fi
+  forget_patches
+  receive_files
+}
+
+refuse_unfit_files() {
+  put_back_lost_files # before the certificates are checked: an empty one would look like an expired one
+  case $ROLE in
+    master)
+      refuse_other_cas
+      refuse_other_foundations
+      ;;
+    worker) refuse_other_worker_address ;;
+  esac
+}
+
+finish_interrupted_work() {
+  if [ "$ROLE" = master ]; then
+    if [ "${ADOPTED:-no}" = yes ]; then offer_control_plane_files; fi
+    mend_expired_certificates
+  fi
+  set_up_swap # before anything waits for kubelet
+  mend_unfinished
+}
+
+update_running_node() {
+  forget_equal_kubelet_arguments
+  if [[ $ROLE == worker && -v former_taints ]] && has_joined; then follow_taints "$former_taints"; fi
+  if [ "$ROLE" = master ]; then
+    let_in
+    if has_joined && is_revert_requested; then require_new_settings; fi
+    inspect_new_settings
+    answer_to_new_endpoint
+  fi
+  renew_tokens
+}
+
+# Existing nodes get new packages and settings later, one after another.
+install_or_stage_packages() {
+  if keeps_old_containerd; then
+    say "keeps containerd $(containerd_version) until this node is upgraded"
+    touch "$found_config_marker"
+    stage_packages "$staged"
+  elif has_joined && packages_differ; then
+    mkdir -p "$staged"
+    if [ "$ROLE" = worker ]; then stage_upgrade; fi # masters (stage) and etcd members (maintain-etcd) do this one after another
+  else
+    rm -rf "$staged"
+    install_packages
+  fi
+}
+
+install_node() {
+  install_tools
+  set_up_kernel
+  if has_joined; then offer_registry_cas; fi
+  install_or_stage_packages
+  set_up_services
+  if has_joined || keeps_old_containerd; then wake_runtime; else configure_containerd; fi
+  if [ ! -d "$staged" ]; then
+    import_images
+    finish_installation
+    unpin_former_images
+  fi
+  if [ "$ROLE" = master ]; then run systemctl start kubeadm-ha-shutdown; fi
+}
+
 receive_file # the cluster's CA
 receive_file # the settings, which replace the old ones only after the checks below
 . "$host_conf.new"
-if is_new_host; then wait_for_cloud_init; fi
-refuse_forgotten_adoption
-refuse_missed_phase
 if [ "$ROLE" = etcd ]; then
   . "$STEP_LIB/etcd/external-member.sh"
 elif [ "$ROLE" = master ]; then
   . "$STEP_LIB/control-plane/applied-settings.sh"
+  . "$STEP_LIB/control-plane/way-back.sh"
   . "$STEP_LIB/etcd/etcd.sh"
 fi
-if [ "$CONTAINERD_UPGRADE" != yes ]; then refuse_old_containerd; fi
-refuse_unfinished_containerd_upgrade
+
+if is_new_host; then wait_for_cloud_init; fi
+refuse_skipped_work
 wipe_or_refuse
-refuse_other_role
-if is_joined; then refuse_other_port; fi
-refuse_other_node_ip
-refuse_topology_change
-if [ "$ROLE" = master ]; then
-  . "$STEP_LIB/control-plane/way-back.sh"
-  can_go_back || refuse_unsupported_upgrade
-else
-  refuse_unsupported_upgrade
-fi
-refuse_unfit_host
-if is_new_host; then report_new_host check_joining_host; fi
-if [ "$ROLE" = master ] && has_joined; then note_first_settings; fi
-mv -f "$host_conf.new" "$host_conf"
-carry_cluster_id
-follow_selinux
-if has_joined; then follow_firewall node keep; else follow_firewall node; fi # an adopted cluster ignores a new podSubnet
-follow_network_manager
+refuse_unfit_changes
+accept_settings
+open_host_to_cluster
+
 . "$STEP_LIB/packages/kubernetes.sh"
 . "$STEP_LIB/node/interrupted.sh"
-case $ROLE in
-  master)
-    . "$STEP_LIB/certificates/external-ca.sh"
-    . "$STEP_LIB/certificates/renewal.sh"
-    . "$STEP_LIB/control-plane/endpoint.sh"
-    . "$STEP_LIB/control-plane/files.sh"
-    . "$STEP_LIB/control-plane/immutable-settings.sh"
-    . "$STEP_LIB/control-plane/settings.sh"
-    . "$STEP_LIB/control-plane/traffic.sh"
-    trap 'rm -rf "$given" && { ! is_joined || start_stopped_kubelet; }' EXIT # without kubelet, a master has no etcd and no API server
-    forget_control_plane_files
-    ;;
-  etcd)
-    if is_member; then refuse_other_address "$(member_address)" "$ETCD_ADDRESS"; fi
-    ;;
-esac
-if [ -e "$kubelet_arguments" ]; then
-  note_kubelet_arguments
-  former_taints=$(configured_taints)
+if [ "$ROLE" = master ]; then
+  . "$STEP_LIB/certificates/external-ca.sh"
+  . "$STEP_LIB/certificates/renewal.sh"
+  . "$STEP_LIB/control-plane/endpoint.sh"
+  . "$STEP_LIB/control-plane/files.sh"
+  . "$STEP_LIB/control-plane/immutable-settings.sh"
+  . "$STEP_LIB/control-plane/settings.sh"
+  . "$STEP_LIB/control-plane/traffic.sh"
+  trap 'rm -rf "$given" && { ! is_joined || start_stopped_kubelet; }' EXIT # without kubelet, a master has no etcd and no API server
 fi
-forget_patches
-receive_files
 
-put_back_lost_files # before the certificates are checked: an empty one would look like an expired one
-if [ "$ROLE" = master ]; then
-  refuse_other_cas
-  refuse_other_foundations
-  if [ "${ADOPTED:-no}" = yes ]; then offer_control_plane_files; fi
-  mend_expired_certificates
-fi
-if [ "$ROLE" = worker ]; then refuse_other_worker_address; fi
-set_up_swap # before anything waits for kubelet
-mend_unfinished
-forget_equal_kubelet_arguments
-if [[ $ROLE == worker && -v former_taints ]] && has_joined; then follow_taints "$former_taints"; fi
-if [ "$ROLE" = master ]; then
-  let_in
-  if has_joined && is_revert_requested; then require_new_settings; fi
-  inspect_new_settings
-  answer_to_new_endpoint
-fi
-renew_tokens
-install_tools
-set_up_kernel
-if has_joined; then offer_registry_cas; fi
-# Existing nodes get new packages and settings later, one after another.
-if keeps_old_containerd; then
-  say "keeps containerd $(containerd_version) until this node is upgraded"
-  touch "$found_config_marker"
-  stage_packages "$staged"
-elif has_joined && packages_differ; then
-  mkdir -p "$staged"
-  if [ "$ROLE" = worker ]; then stage_upgrade; fi # masters (stage) and etcd members (maintain-etcd) do this one after another
-else
-  rm -rf "$staged"
-  install_packages
-fi
-set_up_services
-if has_joined || keeps_old_containerd; then wake_runtime; else configure_containerd; fi
-if [ ! -d "$staged" ]; then
-  import_images
-  finish_installation
-  unpin_former_images
-fi
-if [ "$ROLE" = master ]; then run systemctl start kubeadm-ha-shutdown; fi
+replace_received_files
+refuse_unfit_files
+finish_interrupted_work
+update_running_node
+install_node
 note_requested_reverts
 say "is prepared for Kubernetes $KUBERNETES_VERSION"
 if [ "$RESET" = yes ]; then echo "prepared=$(date +%s)"; fi # makes the step check-join run again

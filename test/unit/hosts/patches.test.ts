@@ -38,6 +38,6 @@ describe("kubeadm patches on a host", () => {
 
     it("are deleted before 'prepare' receives new files", () => {
         const script = readFileSync(join(projectFolder, "hosts", "steps", "prepare.sh"), "utf8");
-        assert.match(script, /^forget_patches\nreceive_files$/m);
+        assert.match(script, /^ *forget_patches\n *receive_files$/m);
     });
 });
