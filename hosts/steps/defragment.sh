@@ -16,7 +16,7 @@ set -euo pipefail
 finish() {
   end_guard
   start_stopped_kubelet
-  let_in
+  unblock_clients
 }
 
 # kubelet would start the API server again, and kill a member that fails its liveness probe for two minutes.
@@ -84,7 +84,7 @@ else
 fi
 say "defragments its etcd"
 defragment_member
-if [ "$ROLE" = etcd ]; then let_in; fi
+if [ "$ROLE" = etcd ]; then unblock_clients; fi
 start_kubelet
 wait_until 300 "this host serves again" steady "$seconds_to_return" serves_again
 database=$(own_database) || exit 1

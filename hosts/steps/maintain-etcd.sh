@@ -52,7 +52,7 @@ fi
 ! is_member || [ -e "$started_with" ] || cp "$etcd_ca" "$started_with"
 receive_files
 if is_member; then
-  let_in # a killed `defragment` has kept clients away
+  unblock_clients # a killed `defragment` has kept clients away
   refuse_lasting_alarm
   accepted_alarm=NOSPACE
   cmp -s "$etcd_ca" "$started_with" || restart_member

@@ -13,7 +13,7 @@ set -euo pipefail
 has_joined || exit 0
 # Without a member, a restore may have stopped kubelet on purpose.
 if etcd_runs; then start_stopped_kubelet; fi
-let_in
+unblock_clients
 full=no
 if is_surely_full; then
   full=yes

@@ -163,7 +163,7 @@ update_running_node() {
   forget_equal_kubelet_arguments
   if [[ $ROLE == worker && -v former_taints ]] && has_joined; then follow_taints "$former_taints"; fi
   if [ "$ROLE" = master ]; then
-    let_in
+    unblock_clients
     if has_joined && is_revert_requested; then require_new_settings; fi
     inspect_new_settings
     answer_to_new_endpoint
@@ -192,7 +192,7 @@ install_node() {
   if has_joined; then offer_registry_cas; fi
   install_or_stage_packages
   set_up_services
-  if has_joined || keeps_old_containerd; then wake_runtime; else configure_containerd; fi
+  if has_joined || keeps_old_containerd; then start_containerd; else configure_containerd; fi
   if [ ! -d "$staged" ]; then
     import_images
     finish_installation

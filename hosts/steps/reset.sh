@@ -17,7 +17,7 @@ set -euo pipefail
 # A copy of the data is consistent only if etcd does not write.
 stop_etcd() {
   run systemctl stop kubelet || true
-  wake_runtime
+  start_containerd
   remove_control_plane_pods
 }
 

@@ -78,7 +78,7 @@ mend_expired_certificates() {
   # this repair is complete.
   is_ca_external || kubelet_certificate_valid || install_kubelet_certificate "$(sign_kubelet_certificate)"
   renew_certificates
-  wake_runtime
+  start_containerd
   remove_control_plane_pods
   run systemctl reset-failed kubelet || true
   run systemctl start kubelet || die "kubelet does not start" "$(see_journal kubelet)"

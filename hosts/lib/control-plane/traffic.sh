@@ -26,11 +26,11 @@ end_guard() { [ -z "$guard" ] || { kill "$guard" && wait "$guard"; } 2>/dev/null
 guard_api_server() {
   local ready_at=$SECONDS asked_at=$SECONDS closed=no guarded_port
   guarded_port=$(api_server_port)
-  trap let_in EXIT
-  let_in
+  trap unblock_clients EXIT
+  unblock_clients
   while kill -0 $$ 2>/dev/null; do
     if { [ "$closed" = no ] || is_worth_asking; } && api_server_ready 10; then # the Service still forwards to one that is only slow
-      if [ "$closed" != no ]; then let_in; fi
+      if [ "$closed" != no ]; then unblock_clients; fi
       ready_at=$SECONDS closed=no
       sleep 1
     elif [ "$closed" = yes ]; then
@@ -72,7 +72,7 @@ RULES
   fi
 }
 
-let_in() {
+unblock_clients() {
   if command -v nft >/dev/null; then
     if nft list table inet kubeadm_ha >/dev/null 2>&1; then run nft delete table inet kubeadm_ha; fi
   else

@@ -90,7 +90,7 @@ clear_node() {
 reset_node() {
   # kubeadm cannot choose among several container runtimes.
   if command -v containerd >/dev/null; then set -- --cri-socket unix:///run/containerd/containerd.sock "$@"; fi
-  wake_runtime
+  start_containerd
   mkdir -p /var/lib/kubeadm-ha # a node of another cluster does not have it
   note_own_data
   retain_data
@@ -140,7 +140,7 @@ clear_pod_network() {
 }
 
 # Starts containerd: containers keep running after it stops, and nothing else can remove them.
-wake_runtime() {
+start_containerd() {
   command -v containerd >/dev/null || return 0
   run systemctl start containerd || die "containerd does not start, and without it the pods of this host cannot be removed" \
     "$(see_journal containerd)"
@@ -150,7 +150,7 @@ wake_runtime() {
 # A pod that kubelet was just starting survives `kubeadm reset`, and would hold the ports of its successor.
 remove_pods() {
   local pod
-  wake_runtime
+  start_containerd
   # The network plugin may hang for each pod, if it needs the API server.
   for pod in $(crictl pods --quiet 2>/dev/null); do run crictl --timeout=5s rmp --force "$pod" || true; done
   wait_until 30 "no container of this node runs any more" no_container_runs

@@ -79,7 +79,7 @@ describe("reset of a node that had Calico or flannel", () => {
     function reset(): string {
         const { status, stderr } = host.run(
             ["node/node"],
-            `for name in systemctl kubeadm wake_runtime no_container_runs retain_data remove_markers clear_packet_rules; do
+            `for name in systemctl kubeadm start_containerd no_container_runs retain_data remove_markers clear_packet_rules; do
               eval "$name() { :; }"
             done
             ip() { echo "ip $*" >>calls; }
