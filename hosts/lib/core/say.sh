@@ -83,13 +83,14 @@ run() {
 # Prints the log of this run only: messages of an earlier run would be misleading.
 last_run() { tail -n 1000 "$STEP_LOG" | awk '/^[^ ]+ --- [a-z-]+ begins$/ { text = "" } { text = text $0 "\n" } END { printf "%s", text }'; }
 
-# Reads the whole log, because a drain or apt may have written thousands of lines since.
-present_activity() {
-  awk '$1 !~ /^[0-9-]+T[0-9:.]+$/ { next }
-    $2 == "---" && $4 == "begins" { depth = 0 }
-    $2 == "---" && $3 == "done" && depth { depth-- }
-    $2 == ">" { activities[++depth] = substr($0, length($1) + 4) }
-    END { print activities[depth + 0] }' "$STEP_LOG"
+# latest_in_log activity|message: prints the present activity, or the last line of this run that a program has written or that names an
+# activity. Reads the whole log, because a drain or apt may have written thousands of lines since.
+latest_in_log() {
+  awk -v wanted="$1" '$1 !~ /^[0-9-]+T[0-9:.]+$/ { if (NF) message = $0; next }
+    $2 == "---" && $4 == "begins" { depth = 0; message = "" }
+    $2 == "---" && $3 == "done" && depth && message == activities[depth--] { message = activities[depth] }
+    $2 == ">" { message = activities[++depth] = substr($0, length($1) + 4) }
+    END { print (wanted == "activity" ? activities[depth + 0] : substr(message, 1, 300)) }' "$STEP_LOG"
 }
 
 # report_progress SECONDS: until stdin ends, prints the step's activity at this interval.
@@ -97,17 +98,9 @@ report_progress() {
   local seconds=0 activity
   while read -rt "$1" || [ $? -gt 128 ]; do
     seconds=$((seconds + $1))
-    activity=$(present_activity)
+    activity=$(latest_in_log activity)
     echo "$(host_name): step $STEP_NAME is running ($seconds s)${activity:+: $activity}" >&2
   done
-}
-
-# Prints the last line of this run that a program has written, or that names an activity.
-last_message() {
-  last_run | awk '$1 !~ /^[0-9-]+T[0-9:.]+$/ { if (NF) last = $0; next }
-    $2 == ">" { last = activities[++depth] = substr($0, length($1) + 4) }
-    $2 == "---" && $3 == "done" && depth && last == activities[depth--] { last = activities[depth] }
-    END { print substr(last, 1, 300) }'
 }
 
 # explain_failure OUTCOME: prints host, step, reason, the last lines of the log, and what to do.
@@ -118,7 +111,7 @@ explain_failure() {
   fi
   rm -f "$STEP_REASON"
   # Without a `die`, a command has failed or the time is over.
-  if [ -z "$reason" ]; then last=$(last_message) || true; fi
+  if [ -z "$reason" ]; then last=$(latest_in_log message) || true; fi
   {
     echo "$(host_name): step $STEP_NAME $1${reason:+: $reason}${last:+ after this message: $last}"
     echo "  last lines of $STEP_LOG on that host:"
