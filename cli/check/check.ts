@@ -1,9 +1,9 @@
-import { timeouts } from "../../components/hostReport/askHosts";
 import { type HostReport, reportOf } from "../../components/hostReport/checkReport";
 import { HostRunner } from "../../components/ssh/hostRunner";
 import { libraryScripts, lookWith } from "../../components/ssh/hostScripts";
 import { hostsAtOnce } from "../../components/ssh/loginLimits";
 import { runOnHosts } from "../../components/ssh/runOnHosts";
+import { reportTimeouts } from "../../components/ssh/timeouts";
 import type { ClusterHosts } from "../stack/clusterHosts";
 import { chosenPlaces, looksOf } from "./looks";
 
@@ -44,7 +44,7 @@ export async function check(
                 ...lookWith("check/check.sh", scripts, settings),
                 report,
             })),
-            { runner: new HostRunner({ ...timeouts, command: seconds }), say },
+            { runner: new HostRunner({ ...reportTimeouts, command: seconds }), say },
         );
         for (const [at, { name }] of looks.entries()) {
             reports.set(name, merged(reports.get(name), reportOf(name, outcomes[at])));

@@ -4,7 +4,6 @@ import { join } from "node:path";
 import type { Client } from "ssh2";
 import { NodeReader } from "../../components/adoption/nodeReader";
 import { commandRunnerWarnings } from "../../components/cluster/runnerChoice";
-import { timeouts } from "../../components/hostReport/askHosts";
 import { resolved } from "../../components/pulumi/resolved";
 import { type Connection, hopsOf } from "../../components/ssh/connection";
 import { HostRunner } from "../../components/ssh/hostRunner";
@@ -12,6 +11,7 @@ import { libraryScripts, lookWith } from "../../components/ssh/hostScripts";
 import { runOnHosts } from "../../components/ssh/runOnHosts";
 import { SshAccess } from "../../components/ssh/sshAccess";
 import { SshClient } from "../../components/ssh/sshClient";
+import { reportTimeouts } from "../../components/ssh/timeouts";
 import { type ClusterPlan, planCluster } from "../../config/clusterPlan";
 import type { ClusterConfig } from "../../config/schema/cluster";
 import { isAuthorities } from "../../config/ssh/knownHosts";
@@ -70,7 +70,7 @@ export class Logins {
             ...lookWith(path, [...libraries, path], ""),
             report: script === "host" ? /^name\t/m : undefined,
         }));
-        const outcomes = await runOnHosts(commands, { runner: new HostRunner({ ...timeouts, command: 180 }) });
+        const outcomes = await runOnHosts(commands, { runner: new HostRunner({ ...reportTimeouts, command: 180 }) });
         const failures = outcomes.flatMap((outcome, index) => {
             const { user, host } = commands[index].connection;
             return "failed" in outcome ? [`  - ${user}@${host}: ${outcome.failed}`] : [];
@@ -111,7 +111,7 @@ export class Logins {
 
 /** @param servers each with its bastion, whose key is approved */
 async function approve(servers: Map<SshEndpoint, Connection | undefined>, trust: Trust): Promise<void> {
-    const client = new SshClient(timeouts);
+    const client = new SshClient(reportTimeouts);
     const connected = new Map<string, Promise<Client>>();
     const connect = (bastion: Connection): Promise<Client> =>
         client.connect(bastion).catch((error: Error) => {

@@ -1,8 +1,9 @@
 import { shellSettings } from "../../components/hostFiles/hostSettings";
-import { clusterScripts, timeouts } from "../../components/hostReport/askHosts";
+import { clusterScripts } from "../../components/hostReport/askHosts";
 import { HostRunner } from "../../components/ssh/hostRunner";
 import { lookWith } from "../../components/ssh/hostScripts";
 import { runOnHosts } from "../../components/ssh/runOnHosts";
+import { reportTimeouts } from "../../components/ssh/timeouts";
 import type { Outcome } from "../hostSteps";
 import type { ClusterHosts } from "../stack/clusterHosts";
 
@@ -33,6 +34,6 @@ export function overSsh(loginOf: ClusterHosts["loginOf"]): RunScript {
                 ...loginOf(host),
                 ...lookWith(`verify/${script}.sh`, files[script], shellSettings(settings)),
             })),
-            { runner: new HostRunner({ ...timeouts, command: timeouts.command + seconds }) },
+            { runner: new HostRunner({ ...reportTimeouts, command: reportTimeouts.command + seconds }) },
         );
 }

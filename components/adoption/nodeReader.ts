@@ -9,9 +9,9 @@ import { criSocket, kubeadmApi } from "../hostFiles/kubeadmConfiguration";
 import { unseal } from "../pki/seal";
 import { HostRunner } from "../ssh/hostRunner";
 import { libraryScripts, lookWith } from "../ssh/hostScripts";
-import { loginSeconds } from "../ssh/loginFailure";
 import { runOnHosts } from "../ssh/runOnHosts";
 import type { SshAccess } from "../ssh/sshAccess";
+import { stepTimeouts } from "../ssh/timeouts";
 import { type Files, readNamedFiles } from "./namedFiles";
 import { addressOf, type ControlPlanePods, componentNames, parseEdited, parseStaticPod } from "./staticPod";
 
@@ -64,7 +64,7 @@ export class NodeReader {
         const script = "discover/settings.sh";
         return new NodeReader(async (node, stdin) => {
             const command = { ...access.login(node), ...lookWith(script, [...libraryScripts(), script], stdin) };
-            const runner = new HostRunner({ connect: 10, login: loginSeconds, command: 300 });
+            const runner = new HostRunner({ ...stepTimeouts, command: 300 });
             const [outcome] = await runOnHosts([command], { runner, say: () => {} });
             if ("failed" in outcome) {
                 throw new Error(`${node}: ${outcome.failed}`);

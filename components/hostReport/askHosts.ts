@@ -2,9 +2,9 @@ import type { Place } from "../hostFiles/places";
 import type { FailedAt } from "../ssh/failure";
 import { HostRunner } from "../ssh/hostRunner";
 import { lookWith, withLibraries } from "../ssh/hostScripts";
-import { loginSeconds } from "../ssh/loginFailure";
 import { type Login, runOnHosts } from "../ssh/runOnHosts";
 import type { Symptom } from "../ssh/symptom";
+import { reportTimeouts } from "../ssh/timeouts";
 import { type HostAnswer, parseAnswer } from "./hostAnswer";
 
 /** A script that looks at a host and changes nothing. */
@@ -30,9 +30,6 @@ interface Unanswered<Answer> {
 export type Asked<Answer> = Omit<Place, "settings"> & ({ answer: Answer } | Unanswered<Answer>);
 export type AskedHost = Asked<HostAnswer>;
 
-/** A host that is up answers much sooner, also through a bastion. PAM's session and sudo can be as slow as a login. */
-export const timeouts = { connect: 5, login: loginSeconds, command: loginSeconds + 15 };
-
 /** hosts/status/cluster.sh, and the files that it reads. */
 export const clusterScripts: string[] = ["cluster.sh", "nodes.template", "pods.template", "workloads.template"].map(
     (name) => `status/${name}`,
@@ -57,7 +54,7 @@ export async function askHosts<Answer>(
         ...lookWith(script, scripts, settings),
         report,
     }));
-    const outcomes = await runOnHosts(commands, { runner: new HostRunner(timeouts) });
+    const outcomes = await runOnHosts(commands, { runner: new HostRunner(reportTimeouts) });
     return places.map(({ settings: _, ...place }, index) => {
         const outcome = outcomes[index];
         try {

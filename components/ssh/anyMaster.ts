@@ -4,6 +4,7 @@ import { loginSeconds } from "./loginFailure";
 import { Limiter, queriesAtOnce } from "./loginLimits";
 import { type HostCommand, type RunOptions, runOnHosts } from "./runOnHosts";
 import type { SshAccess } from "./sshAccess";
+import { shortTimeouts } from "./timeouts";
 
 /** For each field, its JSONPath. */
 export type Fields<Name extends string> = Record<Name, string>;
@@ -78,7 +79,7 @@ export class AnyMaster {
         seconds?: number,
         say?: RunOptions["say"],
     ): Promise<string> {
-        const runner = new HostRunner({ connect: 5, login: loginSeconds, command: seconds });
+        const runner = new HostRunner({ ...shortTimeouts, command: seconds });
         const [outcome] = await runOnHosts([{ ...this.access.login(name), ...command }], { runner, say });
         if ("failed" in outcome) {
             throw new Error(outcome.failed);

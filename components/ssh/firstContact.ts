@@ -1,10 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import * as pulumi from "@pulumi/pulumi";
 import type { Connection } from "./connection";
-import { loginSeconds, RefusedLogin } from "./loginFailure";
+import { RefusedLogin } from "./loginFailure";
 import { UnusableKey } from "./loginKey";
 import { needsOpenSsh } from "./openSsh";
 import { SshClient } from "./sshClient";
+import { stepTimeouts } from "./timeouts";
 
 /** Seconds in which a new machine must start its sshd. */
 export const bootSeconds = 300;
@@ -24,7 +25,7 @@ export async function waitForSshd(to: Connection, resource: pulumi.Resource): Pr
  * @throws Error that says why the host was not reached
  */
 export async function shownHostKey(to: Connection, seconds: number, resource?: pulumi.Resource): Promise<string> {
-    shared ??= { client: new SshClient({ connect: 10, login: loginSeconds }), users: 0 };
+    shared ??= { client: new SshClient(stepTimeouts), users: 0 };
     const used = shared;
     used.users++;
     try {

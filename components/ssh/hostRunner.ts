@@ -2,7 +2,7 @@ import { EventEmitter, setMaxListeners } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Client } from "ssh2";
 import type { FailedAt } from "./failure";
-import { adviceOn, loginSeconds, NoLogin, RefusedLogin } from "./loginFailure";
+import { adviceOn, NoLogin, RefusedLogin } from "./loginFailure";
 import { UnusableKey } from "./loginKey";
 import { mayWorkWithoutOpenSsh, needsOpenSsh, startWithOpenSsh } from "./openSsh";
 import {
@@ -15,6 +15,7 @@ import {
     type Started,
     within,
 } from "./sshClient";
+import { stepTimeouts } from "./timeouts";
 
 /** Milliseconds between two attempts to connect: each pause is half as long again as the one before. */
 const pauses = { first: 100, longest: 5_000 };
@@ -55,7 +56,7 @@ export class HostRunner {
     /** Connections that have worked only with the SSH library. So a host refuses OpenSSH's client once, not in each step. */
     private readonly ofLibrary = new Set<string>();
 
-    constructor(private readonly patience: Patience = { connect: 10, login: loginSeconds }) {
+    constructor(private readonly patience: Patience = stepTimeouts) {
         this.ssh = new SshClient(patience);
         setMaxListeners(0, this.cancelling.signal); // many hosts can boot at the same time
     }

@@ -3,11 +3,12 @@ import { resolved } from "../pulumi/resolved";
 import type { Connection, ConnectionArgs } from "./connection";
 import { beginsExplanation, type Failure, mayBeLost } from "./failure";
 import { HostRunner, NotReached } from "./hostRunner";
-import { lastWords, loginSeconds, withGreeting } from "./loginFailure";
+import { lastWords, withGreeting } from "./loginFailure";
 import { hostsAtOnce, Limiter } from "./loginLimits";
 import { CommandFailed } from "./sshClient";
 import { asRoot, type Elevation, stdinFor } from "./sudo";
 import { symptomOf } from "./symptom";
+import { shortTimeouts } from "./timeouts";
 
 export interface Login {
     connection: pulumi.Input<ConnectionArgs>;
@@ -39,7 +40,7 @@ export interface RunOptions {
 
 /** Runs commands outside the engine, and returns their outcomes in the same order. */
 export async function runOnHosts(commands: HostCommand[], options: RunOptions): Promise<TimedOutcome[]> {
-    const { runner = new HostRunner({ connect: 5, login: loginSeconds }), say } = options;
+    const { runner = new HostRunner(shortTimeouts), say } = options;
     const logins = new Limiter(hostsAtOnce);
     const outcomes = await Promise.all(commands.map((command) => logins.run(() => runOnHost(command, runner, say))));
     await runner.close();

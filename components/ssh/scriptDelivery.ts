@@ -9,13 +9,13 @@ import { resolved } from "../pulumi/resolved";
 import type { Attempt } from "./attempt";
 import { type Connection, isSameLogin } from "./connection";
 import { HostRunner } from "./hostRunner";
-import { loginSeconds } from "./loginFailure";
 import { deliveriesAtOnce, Limiter } from "./loginLimits";
 import { unknownText } from "./projectFiles";
 import { CommandFailed } from "./sshClient";
 import type { FirstStep, LastOutputsOf, StepArgs } from "./stepRunner";
 import { type StoredScripts, sendAgain, withStoredScripts } from "./storedScripts";
 import { asRoot } from "./sudo";
+import { stepTimeouts } from "./timeouts";
 
 /** A first step as a `remote.Command`. */
 export interface FirstCommand extends FirstStep, Pick<StepArgs, "connection"> {
@@ -30,7 +30,7 @@ export interface FirstCommand extends FirstStep, Pick<StepArgs, "connection"> {
  * stdin: a Command's client waits for a host that boots, and can use some keys that the program's cannot.
  */
 export class ScriptDelivery {
-    private readonly runner = new HostRunner({ connect: 10, login: loginSeconds, command: 120 });
+    private readonly runner = new HostRunner({ ...stepTimeouts, command: 120 });
     private readonly logins = new Limiter(deliveriesAtOnce);
 
     constructor(

@@ -10,13 +10,13 @@ import { listSnapshots, snapshotsInWords } from "../../cli/snapshots";
 import { inWords } from "../../cli/status/inWords";
 import { placesOf } from "../../components/hostFiles/places";
 import { askForStatus } from "../../components/hostReport/askForStatus";
-import { timeouts } from "../../components/hostReport/askHosts";
 import { statusOf } from "../../components/hostReport/clusterStatus";
 import { problemsOf } from "../../components/hostReport/problems";
 import type { Connection } from "../../components/ssh/connection";
 import { HostRunner } from "../../components/ssh/hostRunner";
 import { reachHosts } from "../../components/ssh/reachHosts";
 import { runOnHosts } from "../../components/ssh/runOnHosts";
+import { reportTimeouts } from "../../components/ssh/timeouts";
 import { planCluster } from "../../config/clusterPlan";
 import { driftOn } from "../../package/hostDrift";
 import { smallCluster } from "../support/configs/examples";
@@ -205,11 +205,11 @@ describe("a host in trouble, at a real sshd", () => {
         });
 
         it("if status hangs", async () => {
-            const { command } = timeouts;
-            timeouts.command = 10;
+            const { command } = reportTimeouts;
+            reportTimeouts.command = 10;
             const hangs = "program curl 'exec sleep 11'";
             const { words } = await status(`${joined}; ${hangs}; fill /var/log`, loginWith(), "lb").finally(() => {
-                timeouts.command = command;
+                reportTimeouts.command = command;
             });
             assert.match(words, /\/var\/log is full.*answers with an error: .*did not finish.*but is slow/s);
             assert.doesNotMatch(words, /nginx does not forward/);

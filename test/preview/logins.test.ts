@@ -2,12 +2,12 @@ import { strict as assert } from "node:assert";
 import { once } from "node:events";
 import { chmodSync, cpSync, existsSync, rmSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
-import { timeouts } from "../../components/hostReport/askHosts";
 import { resolved } from "../../components/pulumi/resolved";
 import type { Connection } from "../../components/ssh/connection";
 import { HostRunner, NotReached } from "../../components/ssh/hostRunner";
 import { runOnHosts } from "../../components/ssh/runOnHosts";
 import { SshAccess } from "../../components/ssh/sshAccess";
+import { reportTimeouts } from "../../components/ssh/timeouts";
 import { planCluster } from "../../config/clusterPlan";
 import type { ClusterConfig } from "../../config/schema/cluster";
 import type { SshSecrets } from "../../config/sshSecrets";
@@ -134,7 +134,7 @@ describe("logins of the plugin and the commands, at a real sshd", () => {
         it("at a host that takes longer for a login than 'status' for a connection", async () => {
             const slow = `AuthorizedKeysCommand /bin/sh -c "sleep 3; cat ${keys.path("authorized")}" %u`; // is asked twice
             const { port } = await start("AuthorizedKeysFile none", slow, "AuthorizedKeysCommandUser root");
-            assert.equal(await outcome(withKey("id", { port }), new HostRunner(timeouts)), "hello");
+            assert.equal(await outcome(withKey("id", { port }), new HostRunner(reportTimeouts)), "hello");
         });
 
         for (const key of ["id", "signed"]) {
