@@ -2,10 +2,11 @@ import { strict as assert } from "node:assert";
 import { spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { initOf } from "../../../lab/power";
 import { printedMeanwhile } from "../clients/printedMeanwhile";
+import { cgroup2Root } from "./cgroupRoot";
 import type { LabCluster } from "./labCluster";
 import { testImage } from "./testImage";
 
@@ -96,7 +97,7 @@ export class Application {
         const init = initOf({ lab, folder, host });
         // Without kube-proxy, Cilium translates the addresses of Services for the processes in its host's cgroup.
         const [, cgroup] = /^0::(.*)/m.exec(readFileSync(`/proc/${init}/cgroup`, "utf8")) ?? [];
-        const root = ["/sys/fs/cgroup/unified", "/sys/fs/cgroup"].find(existsSync);
+        const root = cgroup2Root();
         const onHost = `echo 0 >${root}${cgroup}/cgroup.procs; exec nsenter --net=/proc/${init}/ns/net "$@"`;
         const client = [process.execPath, join(__dirname, "../clients/applicationClient.mjs"), `http://${service}`];
         const child = spawn("sh", ["-c", onHost, "sh", ...client], { stdio: ["pipe", "pipe", "inherit"] });

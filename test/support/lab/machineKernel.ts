@@ -1,8 +1,9 @@
 import { strict as assert } from "node:assert";
 import { execFileSync } from "node:child_process";
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { ensureTools } from "../../../toolchain/buildTools";
+import { cgroup2Root } from "./cgroupRoot";
 
 /** The kernel changes the first two by itself. The others belong to the cables of labs. */
 const ignored = /^\/proc\/sys\/kernel\/(ns_last_pid|perf_event_max_sample_rate)$|\/(conf|neigh)\/lab-/;
@@ -30,7 +31,7 @@ export function assertUnchanged(before: MachineKernel): void {
 /** "CGROUP NAME" of each BPF program, except those that systemd attaches to its units. */
 export function cgroupPrograms(): string[] {
     ensureTools(["bpftool"]);
-    const root = ["/sys/fs/cgroup/unified", "/sys/fs/cgroup"].find(existsSync);
+    const root = cgroup2Root();
     const tree = JSON.parse(execFileSync("bpftool", ["--json", "cgroup", "tree", root], { encoding: "utf8" }));
     return tree.flatMap(({ cgroup, programs }) =>
         programs.filter(({ name }) => !name.startsWith("sd_")).map(({ name }) => `${cgroup} ${name}`),
