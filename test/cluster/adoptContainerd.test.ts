@@ -2,32 +2,20 @@ import { strict as assert } from "node:assert";
 import { nodeSoftware } from "../../toolchain/kubernetes/versions";
 import { Writer } from "../support/clients/writer";
 import { makeToAdopt } from "../support/lab/adoption";
+import { deployment } from "../support/lab/deployment";
 import type { HandMadeCluster } from "../support/lab/handMade";
 import { installOldContainerd } from "../support/lab/oldContainerd";
 import { cluster, describePart } from "../support/lab/parts";
-import { testImage } from "../support/lab/testImage";
 
 const runtimes =
     '--output=go-template={{range .items}}{{.metadata.name}} {{.status.nodeInfo.containerRuntimeVersion}} {{if .spec.unschedulable}}cordoned{{else}}schedulable{{end}}{{"\\n"}}{{end}}';
 
 /** Deployment whose pods can move to another node. The bundle contains its image. */
-const workload = `
-apiVersion: apps/v1
-kind: Deployment
-metadata: { name: web }
-spec:
-  replicas: 2
-  selector: { matchLabels: { app: web } }
-  template:
-    metadata: { labels: { app: web } }
-    spec:
-      containers:
-        - name: server
-          image: ${testImage}
-          imagePullPolicy: Never
-          command: [sh, -c, "sleep 100000"]
-      terminationGracePeriodSeconds: 1
-`;
+const workload = deployment("web", {
+    replicas: 2,
+    container: { name: "server", imagePullPolicy: "Never", command: ["sh", "-c", "sleep 100000"] },
+    pod: { terminationGracePeriodSeconds: 1 },
+});
 
 describePart("adopting a cluster with containerd 1.7", { hosts: ["m1", "m2", "m3", "w1"], creates: true }, () => {
     const byHand = ["m1", "w1"];

@@ -1,28 +1,19 @@
 import { strict as assert } from "node:assert";
 import { codeBelow } from "../support/docs";
+import { deployment } from "../support/lab/deployment";
 import { watchingAvailable } from "../support/lab/guardedDeployment";
 import { cluster, describePart } from "../support/lab/parts";
-import { testImage } from "../support/lab/testImage";
 import { atVersion, from, to } from "../support/lab/upgradeCluster";
 
-const deployment = (name, replicas, seconds, more) => `
-apiVersion: apps/v1
-kind: Deployment
-metadata: { name: ${name} }
-spec:
-  replicas: ${replicas}
-  selector: { matchLabels: { app: ${name} } }
-  template:
-    metadata: { labels: { app: ${name} } }
-    spec:
-      ${more.join("\n      ")}
-      terminationGracePeriodSeconds: 1
-      containers:
-        - name: server
-          image: ${testImage}
-          command: [sh, -c, "sleep ${seconds} && exec busybox httpd -f -p 8080"]
-          readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 2, timeoutSeconds: 3 }
----`;
+/** @param seconds until its pods are ready */
+function server(name: string, replicas: number, seconds: number, pod: object = {}): string {
+    const container = {
+        name: "server",
+        command: ["sh", "-c", `sleep ${seconds} && exec busybox httpd -f -p 8080`],
+        readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 2, timeoutSeconds: 3 },
+    };
+    return `${deployment(name, { replicas, container, pod: { ...pod, terminationGracePeriodSeconds: 1 } })}---\n`;
+}
 
 const webhook = `
 apiVersion: admissionregistration.k8s.io/v1
@@ -42,14 +33,11 @@ describePart("applications", { version: from, application: true }, () => {
         cluster.kubectl("get", "nodes", "-o=jsonpath={.items[?(@.spec.unschedulable)].metadata.name}");
 
     it("stay up in an upgrade, which passes an operator that tolerates the cordon, and keeps DNS zones", async () => {
-        const operator = [
-            "nodeSelector: { kubernetes.io/hostname: w1 }",
-            "tolerations: [{ effect: NoSchedule, operator: Exists }]",
-        ];
-        const workloads = cluster.manifest(
-            "workloads",
-            deployment("slow", 2, 40, []) + deployment("operator", 1, 0, operator),
-        );
+        const operator = {
+            nodeSelector: { "kubernetes.io/hostname": "w1" },
+            tolerations: [{ effect: "NoSchedule", operator: "Exists" }],
+        };
+        const workloads = cluster.manifest("workloads", server("slow", 2, 40) + server("operator", 1, 0, operator));
         const [zones] = codeBelow("docs/addons.md", "DNS zones and forwarders", "yaml");
         cluster.up({ addons: [cluster.manifest("zones", zones), { ...workloads, waitSeconds: 180 }] });
         assert.match(
@@ -108,7 +96,7 @@ describePart("applications", { version: from, application: true }, () => {
     it("that cannot start are reported, with the webhook or the network plugin that is the cause", async () => {
         const foreign = JSON.stringify({ name: "other", cniVersion: "1.0.0", plugins: [{ type: "calico" }] });
         await cluster.lab.ssh(cluster.workers[0], "cat >/etc/cni/net.d/10-calico.conflist", { stdin: foreign });
-        cluster.apply(deployment("stuck", 1, 0, [`nodeName: ${cluster.workers[0]}`]) + webhook);
+        cluster.apply(server("stuck", 1, 0, { nodeName: cluster.workers[0] }) + webhook);
         await cluster.lab.up(["m5"]);
         cluster.upFails(
             cluster.hostsWith({ w5: { host: cluster.addressOf("m5") } }),

@@ -1,23 +1,16 @@
 import { strict as assert } from "node:assert";
+import { deployment } from "../support/lab/deployment";
 import { placeFiles, podmanNetwork } from "../support/lab/foreignFiles";
 import { cluster, describePart } from "../support/lab/parts";
-import { testImage } from "../support/lab/testImage";
+
+const sleepers = deployment("guarded", {
+    replicas: 2,
+    container: { name: "sleeper", imagePullPolicy: "Never", command: ["sleep", "infinity"] },
+    pod: { nodeSelector: { "kubernetes.io/hostname": "w1" }, terminationGracePeriodSeconds: 1 },
+});
 
 /** Two pods of a Deployment on w1. Their PodDisruptionBudget allows no eviction. */
-const guarded = `
-apiVersion: apps/v1
-kind: Deployment
-metadata: { name: guarded }
-spec:
-  replicas: 2
-  selector: { matchLabels: { app: guarded } }
-  template:
-    metadata: { labels: { app: guarded } }
-    spec:
-      nodeSelector: { kubernetes.io/hostname: w1 }
-      terminationGracePeriodSeconds: 1
-      containers:
-        - { name: sleeper, image: "${testImage}", imagePullPolicy: Never, command: [sleep, infinity] }
+const guarded = `${sleepers}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -2,23 +2,14 @@ import { strict as assert } from "node:assert";
 import { type ChildProcess, spawn } from "node:child_process";
 import { projectFolder } from "../../toolchain/projectState";
 import { useMachines } from "../support/engine/machines";
+import { deployment } from "../support/lab/deployment";
 import { cluster, describePart } from "../support/lab/parts";
-import { testImage } from "../support/lab/testImage";
 import { freePort, portAnswers } from "../support/port";
 
-const needsSsd = `
-apiVersion: apps/v1
-kind: Deployment
-metadata: { name: ssd }
-spec:
-  selector: { matchLabels: { app: ssd } }
-  template:
-    metadata: { labels: { app: ssd } }
-    spec:
-      nodeSelector: { disk: ssd }
-      terminationGracePeriodSeconds: 1
-      containers: [{ name: idle, image: "${testImage}", imagePullPolicy: Never, command: [sleep, infinity] }]
-`;
+const needsSsd = deployment("ssd", {
+    container: { name: "idle", imagePullPolicy: "Never", command: ["sleep", "infinity"] },
+    pod: { nodeSelector: { disk: "ssd" }, terminationGracePeriodSeconds: 1 },
+});
 
 describePart("machines that come and go", { hosts: ["m1", "m2", "w1", "w2"], creates: true }, () => {
     let changeMachines: ReturnType<typeof useMachines>;

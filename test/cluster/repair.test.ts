@@ -2,32 +2,29 @@ import { strict as assert } from "node:assert";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { deployment } from "../support/lab/deployment";
 import { followStatus, on } from "../support/lab/followStatus";
 import { cluster, describePart } from "../support/lab/parts";
 import { testImage } from "../support/lab/testImage";
 
-const container = (seconds) =>
-    `{ name: it, image: "${testImage}", command: [sh, -c, "sleep ${seconds}; exec busybox httpd -f -p 80"], readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 2 } }`;
+const container = (seconds: number) => ({
+    name: "it",
+    image: testImage,
+    command: ["sh", "-c", `sleep ${seconds}; exec busybox httpd -f -p 80`],
+    readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 2 },
+});
 
 /** Both replicas prefer the node. */
-const deploymentOn = (node, seconds) => `
-apiVersion: apps/v1
-kind: Deployment
-metadata: { name: on-${node} }
-spec:
-  replicas: 2
-  selector: { matchLabels: { app: on-${node} } }
-  template:
-    metadata: { labels: { app: on-${node} } }
-    spec:
-      terminationGracePeriodSeconds: 1
-      tolerations: [{ key: node-role.kubernetes.io/control-plane }]
-      affinity:
-        nodeAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - { weight: 100, preference: { matchFields: [{ key: metadata.name, operator: In, values: [${node}] }] } }
-      containers: [${container(seconds)}]
-`;
+function deploymentOn(node: string, seconds: number, more: object = {}): string {
+    const preference = { matchFields: [{ key: "metadata.name", operator: "In", values: [node] }] };
+    const pod = {
+        terminationGracePeriodSeconds: 1,
+        tolerations: [{ key: "node-role.kubernetes.io/control-plane" }],
+        affinity: { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, preference }] } },
+        ...more,
+    };
+    return deployment(`on-${node}`, { replicas: 2, container: container(seconds), pod });
+}
 
 const labelled = { w1: { labels: { "example.com/disk": "ssd" } } };
 
@@ -96,7 +93,7 @@ describePart(
         it("after a failed removal was taken back", async () => {
             cluster.apply(deploymentOn("m3", 0));
             cluster.apply(
-                `{ apiVersion: v1, kind: Pod, metadata: { name: bare }, spec: { nodeName: m3, terminationGracePeriodSeconds: 1, containers: [${container(0)}] } }`,
+                `{ apiVersion: v1, kind: Pod, metadata: { name: bare }, spec: { nodeName: m3, terminationGracePeriodSeconds: 1, containers: [${JSON.stringify(container(0))}] } }`,
             );
             cluster.kubectl("rollout", "status", "deployment/on-m3", "--timeout=120s");
             cluster.upFails(cluster.hostsWith({ m3: null }), /bare \(no controller\)/);
@@ -107,9 +104,7 @@ describePart(
         });
 
         it("after a replacement has stopped, on the new node and on the old one", async () => {
-            cluster.apply(
-                deploymentOn("w1", 0).replace("tolerations:", "nodeSelector: { kubernetes.io/hostname: w1 }\n      $&"),
-            );
+            cluster.apply(deploymentOn("w1", 0, { nodeSelector: { "kubernetes.io/hostname": "w1" } }));
             cluster.kubectl("rollout", "status", "deployment/on-w1", "--timeout=120s");
             await cluster.lab.up(["w2"]);
             cluster.upFails(cluster.hostsWith({ w1: null, w2: {} }), /No node has left/);

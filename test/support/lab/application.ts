@@ -7,33 +7,38 @@ import { join } from "node:path";
 import { initOf } from "../../../lab/power";
 import { printedMeanwhile } from "../clients/printedMeanwhile";
 import { cgroup2Root } from "./cgroupRoot";
+import { deployment } from "./deployment";
 import type { LabCluster } from "./labCluster";
 import { testImage } from "./testImage";
 
 const service = "10.96.0.80";
 const volume = "/srv/store";
 
-const manifest = `
-apiVersion: apps/v1
-kind: Deployment
-metadata: { name: web }
-spec:
-  replicas: 2
-  selector: { matchLabels: { app: web } }
-  template:
-    metadata: { labels: { app: web } }
-    spec:
-      topologySpreadConstraints:
-        - { maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy: Honor, labelSelector: { matchLabels: { app: web } } }
-      tolerations: [{ key: example.com/gpu, operator: Exists }]
-      # As process 1, httpd ignores SIGTERM. So it serves until every kube-proxy has dropped it.
-      terminationGracePeriodSeconds: 10
-      containers:
-        - name: server
-          image: ${testImage}
-          imagePullPolicy: Never
-          command: [sh, -c, "mkdir -p /www && echo web >/www/index.html && exec busybox httpd -f -p 8080 -h /www"]
-          readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 3, timeoutSeconds: 3 }
+const spread = {
+    maxSkew: 1,
+    topologyKey: "kubernetes.io/hostname",
+    whenUnsatisfiable: "DoNotSchedule",
+    nodeTaintsPolicy: "Honor",
+    labelSelector: { matchLabels: { app: "web" } },
+};
+
+const web = deployment("web", {
+    replicas: 2,
+    container: {
+        name: "server",
+        imagePullPolicy: "Never",
+        command: ["sh", "-c", "mkdir -p /www && echo web >/www/index.html && exec busybox httpd -f -p 8080 -h /www"],
+        readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 3, timeoutSeconds: 3 },
+    },
+    pod: {
+        topologySpreadConstraints: [spread],
+        tolerations: [{ key: "example.com/gpu", operator: "Exists" }],
+        // As process 1, httpd ignores SIGTERM. So it serves until every kube-proxy has dropped it.
+        terminationGracePeriodSeconds: 10,
+    },
+});
+
+const manifest = `${web}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

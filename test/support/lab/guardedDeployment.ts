@@ -1,25 +1,17 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { kubectlPath } from "../../../toolchain/locate";
+import { deployment } from "./deployment";
 import type { LabCluster } from "./labCluster";
-import { testImage } from "./testImage";
+
+const command = ["sh", "-c", "trap 'exit 0' TERM; while true; do sleep 1; done"];
+const servers = deployment("guarded", {
+    replicas: 4,
+    container: { name: "server", imagePullPolicy: "Never", command },
+});
 
 /** Four replicas of a server, of which at least three must be available. */
-const guarded = `
-apiVersion: apps/v1
-kind: Deployment
-metadata: { name: guarded }
-spec:
-  replicas: 4
-  selector: { matchLabels: { app: guarded } }
-  template:
-    metadata: { labels: { app: guarded } }
-    spec:
-      containers:
-        - name: server
-          image: ${testImage}
-          imagePullPolicy: Never
-          command: [sh, -c, "trap 'exit 0' TERM; while true; do sleep 1; done"]
+const guarded = `${servers}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
