@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import * as pulumi from "@pulumi/pulumi";
 import type { Connection } from "./connection";
-import { RefusedLogin } from "./loginFailure";
+import { OtherHostKey, RefusedLogin } from "./loginFailure";
 import { UnusableKey } from "./loginKey";
 import { needsOpenSsh } from "./openSsh";
 import { SshClient } from "./sshClient";
@@ -46,7 +46,8 @@ async function retry(client: SshClient, to: Connection, end: number, resource?: 
             const { message } = error as Error;
             // A bastion that boots may refuse a login, but many block an address after five.
             refusals += Number(error instanceof RefusedLogin);
-            const isFinal = refusals > 1 || error instanceof UnusableKey || /no matching|key mismatch/.test(message);
+            const isOfKeys = error instanceof UnusableKey || error instanceof OtherHostKey;
+            const isFinal = refusals > 1 || isOfKeys || message.includes("no matching"); // ssh2 lacks an algorithm
             if (isFinal || Date.now() >= end) {
                 throw error;
             }

@@ -2,7 +2,7 @@ import { EventEmitter, setMaxListeners } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Client } from "ssh2";
 import type { FailedAt } from "./failure";
-import { adviceOn, NoLogin, RefusedLogin } from "./loginFailure";
+import { adviceOn, NoLogin, OtherHostKey, ofBastion, RefusedLogin } from "./loginFailure";
 import { UnusableKey } from "./loginKey";
 import { mayWorkWithoutOpenSsh, needsOpenSsh, startWithOpenSsh } from "./openSsh";
 import {
@@ -140,7 +140,10 @@ export class HostRunner {
             if (!(error instanceof RefusedLogin)) {
                 throw failure instanceof RefusedLogin ? failure : error;
             }
-            throw Object.assign(new RefusedLogin(failure.message), { logins: failure instanceof RefusedLogin ? 2 : 1 });
+            if (failure instanceof RefusedLogin) {
+                throw Object.assign(failure, { logins: 2 });
+            }
+            throw new RefusedLogin(failure.message);
         }
     }
 
@@ -198,13 +201,15 @@ function abortedAfter(seconds: number, earlier: AbortSignal): AbortSignal {
     return AbortSignal.any([earlier, timeout.signal]);
 }
 
-/** The words are those of sshClient.ts, of ssh2 and of OpenSSH's client. */
+/** The words are those of ssh2 and of OpenSSH's client. */
 function failedAtOf(error: Error): FailedAt {
     const isOfLogin = error instanceof NoLogin || error instanceof UnusableKey;
-    if (!isOfLogin && !/host key mismatch|no matching host key|Host key verification failed/.test(error.message)) {
+    const isOfKey =
+        error instanceof OtherHostKey || /no matching host key|Host key verification failed/.test(error.message);
+    if (!isOfLogin && !isOfKey) {
         return "connection";
     }
-    if (error.message.startsWith("the bastion ")) {
+    if (ofBastion.has(error)) {
         return "bastion";
     }
     return isOfLogin ? "login" : "host-key";

@@ -10,6 +10,12 @@ export class RefusedLogin extends NoLogin {
     logins = 1;
 }
 
+/** The host or its bastion shows another key than the expected one. */
+export class OtherHostKey extends Error {}
+
+/** The errors of a bastion, and not of the host behind it. They are of any of these classes. */
+export const ofBastion: WeakSet<Error> = new WeakSet();
+
 /** The last lines of what a host or `ssh` has said, in one line. */
 export function lastWords(text: string): string {
     const lines = text.split("\n").flatMap((line) => line.replace(/\p{Cc}/gu, " ").trim() || []);

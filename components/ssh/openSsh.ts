@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { isAuthorities } from "../../config/ssh/knownHosts";
 import { agentOf, type Connection, hopsOf } from "./connection";
-import { lastWords, NoLogin, RefusedLogin, silentFailure, withGreeting } from "./loginFailure";
+import { lastWords, NoLogin, ofBastion, RefusedLogin, silentFailure, withGreeting } from "./loginFailure";
 import { loginKeyOf, unlockedKey } from "./loginKey";
 import { begun, certificatesInAgent, OpenSshFiles } from "./openSshFiles";
 import { isCertificate, keysOfAgent, startAgent } from "./sshAgent";
@@ -151,7 +151,11 @@ function failureOf(hops: Connection[], files: OpenSshFiles, otherwise: Error, gr
     const isSlow = isLate && /Connection established|Remote protocol version/.test(logs[0]);
     const isTurnedAway = logs[0].includes("kex_exchange_identification: banner line");
     const Kind = isRefused ? RefusedLogin : isSlow || isTurnedAway ? NoLogin : Error;
-    return new Kind(withGreeting(complaint, greeting), cause && { cause });
+    const failure = new Kind(withGreeting(complaint, greeting), cause && { cause });
+    if (index > 0) {
+        ofBastion.add(failure);
+    }
+    return failure;
 }
 
 /** Leaves out the progress, the advice on our temporary known_hosts file, and all that has not prevented the login. */

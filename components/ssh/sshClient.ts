@@ -4,7 +4,7 @@ import { type AnyAuthMethod, Client, type ClientChannel, type ConnectConfig } fr
 import { hostAndPortOf } from "../../config/schema/formats";
 import { fingerprint, parseHostKey, usableTypes } from "../../config/schema/hostKey";
 import { agentOf, type Connection } from "./connection";
-import { NoLogin, RefusedLogin, silentFailure, withGreeting } from "./loginFailure";
+import { NoLogin, OtherHostKey, ofBastion, RefusedLogin, silentFailure, withGreeting } from "./loginFailure";
 import { loginKeyOf } from "./loginKey";
 import { type Symptom, TimedOut } from "./symptom";
 
@@ -66,7 +66,7 @@ export class SshClient {
             }
             const other = fingerprint({ type: expected.type, key: shown });
             const words = `shows ${expected.type} ${other}, expected was ${fingerprint(expected)}`;
-            throw new Error(`ssh: host key mismatch: ${hostAndPortOf(to.host, to.port ?? 22)} ${words}`);
+            throw new OtherHostKey(`ssh: host key mismatch: ${hostAndPortOf(to.host, to.port ?? 22)} ${words}`);
         }
     }
 
@@ -131,8 +131,12 @@ export class SshClient {
             return known;
         }
         const connected = this.connect(connection).catch((error: NodeJS.ErrnoException) => {
-            const Kind = error instanceof RefusedLogin ? RefusedLogin : error instanceof NoLogin ? NoLogin : Error;
-            throw new Kind(`the bastion ${connection.host}: ${error.message || error.code}`, { cause: error });
+            const Kind = [RefusedLogin, NoLogin, OtherHostKey].find((kind) => error instanceof kind) ?? Error;
+            const failure = new Kind(`the bastion ${connection.host}: ${error.message || error.code}`, {
+                cause: error,
+            });
+            ofBastion.add(failure);
+            throw failure;
         });
         this.bastions.set(key, connected);
         const forget = (): boolean => this.bastions.get(key) === connected && this.bastions.delete(key);
