@@ -18,7 +18,7 @@ import type { Worker } from "../nodes/worker";
 import type { Ends } from "../pki/certificateWarnings";
 import { lastRecovered } from "../pki/recovered";
 import { clusterType } from "../pulumi/clusterTypes";
-import { clusterIsComplete, expectCluster } from "../pulumi/earlyEnd";
+import { expectCluster } from "../pulumi/earlyEnd";
 import { followRename } from "../pulumi/followRename";
 import { hideField, hideFields, hideParent } from "../pulumi/hideFields";
 import { allowLateHandlers } from "../pulumi/lateRejections";
@@ -42,26 +42,25 @@ import { encryptAgain } from "./encryptionRollout";
 import { FirstMaster } from "./firstMaster";
 import { knownAddresses, type LateClusterArgs } from "./lateAddresses";
 import { installAddons } from "./phases/addons";
-import { setBackEndsAndDrain } from "./phases/backEnds";
-import { beforeDeletes } from "./phases/beforeDeletes";
-import { recordChanges, takeBackDrains } from "./phases/changes";
-import { checkLast } from "./phases/checkLast";
+import { drainConfiguredNodes, setBackEnds } from "./phases/backEnds";
+import { clearDrains, recordChanges, uncordonAbandonedDrains } from "./phases/changes";
+import { waitForChangedHosts } from "./phases/checkLast";
 import { upgradeAdoptedContainerd } from "./phases/containerd";
 import { guardDeletion } from "./phases/deletionGuard";
 import { checkEtcd, configureSnapshotStore, createExternalEtcd } from "./phases/etcd";
+import { allowTrafficToNewMasters } from "./phases/externalTraffic";
 import { checkLocalVolumes } from "./phases/localVolumes";
-import { lookFirst } from "./phases/lookFirst";
+import { requireReachableHosts } from "./phases/lookFirst";
 import { patchHosts } from "./phases/maintenanceRound";
 import { afterAllMasters, joinMasters, stageMasters, updateMasters } from "./phases/masters";
-import { keepPausedWorkers, type PausedWorker } from "./phases/pausedWorkers";
-import { showProgress } from "./phases/progress";
+import { asWorker, keepPausedWorkers, type PausedWorker } from "./phases/pausedWorkers";
 import { drainLeavingNodes } from "./phases/removal";
 import { Rollback, recordRollbacks } from "./phases/rollback";
 import { createSharedResources, type SharedResources } from "./phases/sharedResources";
 import { snapshotOnNewMaster } from "./phases/snapshot";
 import { changeTaints } from "./phases/taints";
+import { Tasks } from "./phases/tasks";
 import { joinWorkers, prepareWorkers, updateWorkers } from "./phases/workers";
-import type { PreviousCluster } from "./previousCluster";
 import type { Recovery } from "./recovery";
 import { Run } from "./run";
 import { upgradeOrder } from "./upgradeOrder";
@@ -89,11 +88,11 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     const adoptionGuard = new AdoptionGuard(run);
     const changes = recordChanges(run);
     const shared = createSharedResources(run, changes.waits, adoptionGuard.beforeSteps());
+    const tasks = new Tasks(run, changes);
 
-    // Reach the hosts that change. No step begins before that.
-    run.planned.beginAfter(run.work.start(lookFirst(run, changes).then(() => takeBackDrains(run, changes))));
+    tasks.beforeSteps(requireReachableHosts, uncordonAbandonedDrains);
 
-    // Prepare these hosts, all at once. One master initializes the cluster, once in its life.
+    // Prepare the hosts, all at once. One master initializes the cluster, once in its life.
     const masters = plan.masters.map((host) => new JoiningMaster({ ...shared, host }, firstMaster.record, child));
     const first = firstMaster.backEndOf(masters);
     const balancers = new LoadBalancers({ ...shared, first, after: shared.inspected }, child);
@@ -138,7 +137,8 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     });
     const paused = keepPausedWorkers(run, shared, [initialized, ...beforeWorkers, mastersReady]);
     const allJoined = joinWorkers(workers, [initialized, ...forgotten, mastersReady, granted]).and(joined);
-    const balanced = setBackEndsAndDrain(plan, balancers, masters, allJoined);
+    const balanced = setBackEnds(plan, balancers, masters, allJoined);
+    drainConfiguredNodes(plan, allJoined, balanced);
     upgradeAdoptedContainerd(plan, masters, workers, [...allJoined.all, ...balanced]);
     const tainted = changeTaints(run, run.resourcesSoFar());
     const addons = installAddons(run, shared, { initialized, granted, updated, allJoined, paused }); // each as soon as it can
@@ -149,19 +149,13 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     patchHosts(run, shared, hosts, allAbove());
     recovery?.record(cluster, allAbove());
     guardDeletion(onMasterAfter([...allAbove(), ...paused]), shared.wholeCluster, child);
-    const everything = [run.resourcesSoFar(), tainted, addons.objectResources(), recordRollbacks(run, updated.all)];
-    const check = (previous: PreviousCluster): Promise<void> => checkLast(run, previous, changes);
-    const finished = beforeDeletes(run, changes, everything, check, async (previous) => {
-        const volumes = await checkLocalVolumes(run, previous);
-        await drainLeavingNodes(run, previous, changes, volumes);
-        await snapshotOnNewMaster(run, previous);
-    });
+
+    tasks.afterSteps(clearDrains, allowTrafficToNewMasters, waitForChangedHosts);
+    tasks.beforeDeletes(checkLocalVolumes, drainLeavingNodes, snapshotOnNewMaster);
     // Then Pulumi deletes the steps of the hosts that leave, in the opposite order: so a node leaves before its load balancer.
 
-    void showProgress(run, changes);
-    run.work.endWith(finished);
-    clusterIsComplete(name, finished);
-
+    const everything = [run.resourcesSoFar(), tainted, addons.objectResources(), recordRollbacks(run, updated.all)];
+    const finished = tasks.finishAfter(everything);
     const components = { masters, workers, paused, balancers, etcd, addons, hosts };
     return { run, shared, ...components, updated, joined, tainted, finished };
 }
@@ -204,6 +198,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
     readonly firstMaster: FirstMaster;
     /** By the host's name. A resource that depends on a node is created after it has joined, and deleted before it leaves. */
     readonly masters: Record<string, JoiningMaster>;
+    /** Like `masters`. A worker with `paused: true` serves only for `dependsOn`: its `host` and `prepared` are undefined. */
     readonly workers: Record<string, Worker>;
     readonly loadBalancers: Record<string, LoadBalancer>;
     /** Only with `etcd.topology: external`. */
@@ -245,8 +240,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
 
         this.firstMaster = firstMaster;
         this.masters = keyedByName(masters);
-        // A paused worker has no `host` and no `prepared`, but serves for `dependsOn`.
-        this.workers = keyedByName([...workers, ...(paused as unknown as Worker[])]);
+        this.workers = keyedByName([...workers, ...paused.map(asWorker)]);
         this.loadBalancers = keyedByName(balancers.all);
         this.externalEtcd = etcd;
         this.addons = parts.addons;

@@ -2,8 +2,9 @@ import type { Place } from "../hostFiles/places";
 import type { FailedAt } from "../ssh/failure";
 import { HostRunner } from "../ssh/hostRunner";
 import { lookWith, withLibraries } from "../ssh/hostScripts";
-import { loginSeconds } from "../ssh/loginFailure";
 import { type Login, runOnHosts } from "../ssh/runOnHosts";
+import type { Symptom } from "../ssh/symptom";
+import { reportTimeouts } from "../ssh/timeouts";
 import { type HostAnswer, parseAnswer } from "./hostAnswer";
 
 /** A script that looks at a host and changes nothing. */
@@ -20,6 +21,7 @@ export interface Question<Answer> {
 interface Unanswered<Answer> {
     silent: string;
     failedAt: FailedAt;
+    sshSymptom?: Symptom;
     /** What the script has reported before it failed. */
     partial?: Answer;
 }
@@ -27,9 +29,6 @@ interface Unanswered<Answer> {
 /** A host of the configuration, with its answer or the reason why there is none. */
 export type Asked<Answer> = Omit<Place, "settings"> & ({ answer: Answer } | Unanswered<Answer>);
 export type AskedHost = Asked<HostAnswer>;
-
-/** A host that is up answers much sooner, also through a bastion. PAM's session and sudo can be as slow as a login. */
-export const timeouts = { connect: 5, login: loginSeconds, command: loginSeconds + 15 };
 
 /** hosts/status/cluster.sh, and the files that it reads. */
 export const clusterScripts: string[] = ["cluster.sh", "nodes.template", "pods.template", "workloads.template"].map(
@@ -55,15 +54,15 @@ export async function askHosts<Answer>(
         ...lookWith(script, scripts, settings),
         report,
     }));
-    const outcomes = await runOnHosts(commands, { runner: new HostRunner(timeouts) });
+    const outcomes = await runOnHosts(commands, { runner: new HostRunner(reportTimeouts) });
     return places.map(({ settings: _, ...place }, index) => {
         const outcome = outcomes[index];
         try {
             if ("stdout" in outcome) {
                 return { ...place, answer: parse(outcome.stdout) };
             }
-            const { failed, failedAt, partial } = outcome;
-            return { ...place, silent: failed, failedAt, ...(partial && { partial: parse(partial) }) };
+            const { failed, partial, ...how } = outcome;
+            return { ...place, silent: failed, ...how, ...(partial && { partial: parse(partial) }) };
         } catch (error) {
             return { ...place, silent: (error as Error).message, failedAt: "command" };
         }

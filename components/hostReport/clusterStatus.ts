@@ -2,6 +2,7 @@ import type { ClusterPlan } from "../../config/clusterPlan";
 import type { Role } from "../hostFiles/hostSettings";
 import type { Place, WantedNode } from "../hostFiles/places";
 import type { FailedAt } from "../ssh/failure";
+import type { Symptom } from "../ssh/symptom";
 import type { AskedHost } from "./askHosts";
 import { type PortStatus, portsOf } from "./forwardedPorts";
 import { type Difference, type HostAnswer, type NodeAnswer, parseAnswer, wordsOf } from "./hostAnswer";
@@ -56,6 +57,7 @@ export interface HostStatus {
     silent?: string;
     /** Set together with `silent`. */
     failedAt?: FailedAt;
+    sshSymptom?: Symptom;
     /** What is wrong with the machine, for example a full disk. */
     troubles?: HostAnswer["troubles"];
     /** "interrupted": `kubeadm init` or `kubeadm join` was interrupted. A load balancer has joined once it is installed. */
@@ -85,7 +87,7 @@ export interface HostStatus {
     /** Those that run at this moment, but have been restarted again and again. */
     restartingUnits?: string[];
     /** Why its kubelet cannot start, if no repair helps: an argument, swap or a disk. */
-    kubeletObstacle?: { words: string; advice: string };
+    kubeletObstacle?: { words: string; advice: string; causingFiles: string[] };
     /** Its client certificate. "due": a kubelet that works would have renewed it. The end is RFC 3339. */
     kubeletCertificate?: { state: "valid" | "due" | "expired" | "unreadable"; end?: string };
     /** What else the next boot would break, such as swap in fstab. */
@@ -235,7 +237,7 @@ function hostStatusOf(
         role,
         address,
         ...(node && host.node && { node: nodeStatusOf(node, host.node) }),
-        ...("silent" in host && { silent: host.silent, failedAt: host.failedAt }),
+        ...("silent" in host && { silent: host.silent, failedAt: host.failedAt, sshSymptom: host.sshSymptom }),
         ...(troubles && { troubles }),
         ...(facts.membership && { membership: facts.membership as HostStatus["membership"] }),
         ...(facts["api-server"] && { apiServerReady: facts["api-server"] === "200" }),
@@ -275,9 +277,10 @@ function hostStatusOf(
 
 function kubeletOf({ facts }: HostAnswer): Pick<HostStatus, "kubeletObstacle" | "kubeletCertificate"> {
     const { "kubelet-obstacle": words, "kubelet-advice": advice } = facts;
+    const obstacle = { words, advice, causingFiles: wordsOf(facts["kubelet-obstacle-files"]) };
     const [state, end] = wordsOf(facts["kubelet-certificate"]);
     const certificate = { state, ...(end && { end: dateOf(end) }) } as HostStatus["kubeletCertificate"];
-    return { ...(words && { kubeletObstacle: { words, advice } }), ...(state && { kubeletCertificate: certificate }) };
+    return { ...(words && { kubeletObstacle: obstacle }), ...(state && { kubeletCertificate: certificate }) };
 }
 
 /** The version is that of the Node, because a paused worker's upgrade may have been interrupted. */

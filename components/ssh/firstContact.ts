@@ -1,10 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import * as pulumi from "@pulumi/pulumi";
 import type { Connection } from "./connection";
-import { loginSeconds, RefusedLogin } from "./loginFailure";
+import { OtherHostKey, RefusedLogin } from "./loginFailure";
 import { UnusableKey } from "./loginKey";
 import { needsOpenSsh } from "./openSsh";
 import { SshClient } from "./sshClient";
+import { stepTimeouts } from "./timeouts";
 
 /** Seconds in which a new machine must start its sshd. */
 export const bootSeconds = 300;
@@ -24,7 +25,7 @@ export async function waitForSshd(to: Connection, resource: pulumi.Resource): Pr
  * @throws Error that says why the host was not reached
  */
 export async function shownHostKey(to: Connection, seconds: number, resource?: pulumi.Resource): Promise<string> {
-    shared ??= { client: new SshClient({ connect: 10, login: loginSeconds }), users: 0 };
+    shared ??= { client: new SshClient(stepTimeouts), users: 0 };
     const used = shared;
     used.users++;
     try {
@@ -45,7 +46,8 @@ async function retry(client: SshClient, to: Connection, end: number, resource?: 
             const { message } = error as Error;
             // A bastion that boots may refuse a login, but many block an address after five.
             refusals += Number(error instanceof RefusedLogin);
-            const isFinal = refusals > 1 || error instanceof UnusableKey || /no matching|key mismatch/.test(message);
+            const isOfKeys = error instanceof UnusableKey || error instanceof OtherHostKey;
+            const isFinal = refusals > 1 || isOfKeys || message.includes("no matching"); // ssh2 lacks an algorithm
             if (isFinal || Date.now() >= end) {
                 throw error;
             }

@@ -2,7 +2,7 @@ import { EventEmitter, setMaxListeners } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Client } from "ssh2";
 import type { FailedAt } from "./failure";
-import { adviceOn, loginSeconds, NoLogin, RefusedLogin } from "./loginFailure";
+import { adviceOn, NoLogin, OtherHostKey, ofBastion, RefusedLogin } from "./loginFailure";
 import { UnusableKey } from "./loginKey";
 import { mayWorkWithoutOpenSsh, needsOpenSsh, startWithOpenSsh } from "./openSsh";
 import {
@@ -15,6 +15,7 @@ import {
     type Started,
     within,
 } from "./sshClient";
+import { stepTimeouts } from "./timeouts";
 
 /** Milliseconds between two attempts to connect: each pause is half as long again as the one before. */
 const pauses = { first: 100, longest: 5_000 };
@@ -24,6 +25,9 @@ const pauses = { first: 100, longest: 5_000 };
  * address after five (fail2ban).
  */
 const refusedLogins = 4;
+
+/** Converts `dialErrorLimit` to a time. A host that refuses logins gets about as long as one that is off, but fewer attempts. */
+const secondsPerAttempt = 3;
 
 /** There was no login, so the command did not begin. */
 export class NotReached extends Error {
@@ -52,7 +56,7 @@ export class HostRunner {
     /** Connections that have worked only with the SSH library. So a host refuses OpenSSH's client once, not in each step. */
     private readonly ofLibrary = new Set<string>();
 
-    constructor(private readonly patience: Patience = { connect: 10, login: loginSeconds }) {
+    constructor(private readonly patience: Patience = stepTimeouts) {
         this.ssh = new SshClient(patience);
         setMaxListeners(0, this.cancelling.signal); // many hosts can boot at the same time
     }
@@ -83,7 +87,9 @@ export class HostRunner {
             const stdout = await (limit ? unlessStuck(limit, ended, work) : ended);
             return stdout.trimEnd();
         } catch (error) {
-            throw error instanceof CommandFailed ? error : new Error(`${to.host}: ${reasonOf(error)}`);
+            throw error instanceof CommandFailed
+                ? error
+                : new Error(`${to.host}: ${reasonOf(error)}`, { cause: error });
         } finally {
             disconnect();
         }
@@ -134,7 +140,10 @@ export class HostRunner {
             if (!(error instanceof RefusedLogin)) {
                 throw failure instanceof RefusedLogin ? failure : error;
             }
-            throw Object.assign(new RefusedLogin(failure.message), { logins: failure instanceof RefusedLogin ? 2 : 1 });
+            if (failure instanceof RefusedLogin) {
+                throw Object.assign(failure, { logins: 2 });
+            }
+            throw new RefusedLogin(failure.message);
         }
     }
 
@@ -146,6 +155,7 @@ export class HostRunner {
         signal: AbortSignal,
     ): Promise<Started> {
         const { host, dialErrorLimit: limit = 10 } = to;
+        const secondsForRefusals = limit * secondsPerAttempt;
         let refused = 0;
         let answer: Error | undefined;
         for (let failures = 1, pause = pauses.first; ; failures++, pause = Math.min(pause * 1.5, pauses.longest)) {
@@ -169,8 +179,7 @@ export class HostRunner {
                 }
                 const words = `${host} is not reached yet (attempt ${failures} of ${limit + 1}): ${reason}`;
                 listener.retries?.(words, failedAtOf(error as Error), isRefused);
-                // As long as for connections that fail, but with fewer attempts.
-                const rest = isRefused ? secondsAfterRefusal(refused, limit) * 1_000 : pause;
+                const rest = isRefused ? pauseAfterRefusal(refused, secondsForRefusals) * 1_000 : pause;
                 await sleep(rest, undefined, { signal }).catch(() => {});
             }
         }
@@ -192,22 +201,28 @@ function abortedAfter(seconds: number, earlier: AbortSignal): AbortSignal {
     return AbortSignal.any([earlier, timeout.signal]);
 }
 
-/** The words are those of sshClient.ts, of ssh2 and of OpenSSH's client. */
+/** The words are those of ssh2 and of OpenSSH's client. */
 function failedAtOf(error: Error): FailedAt {
     const isOfLogin = error instanceof NoLogin || error instanceof UnusableKey;
-    if (!isOfLogin && !/host key mismatch|no matching host key|Host key verification failed/.test(error.message)) {
+    const isOfKey =
+        error instanceof OtherHostKey || /no matching host key|Host key verification failed/.test(error.message);
+    if (!isOfLogin && !isOfKey) {
         return "connection";
     }
-    if (error.message.startsWith("the bastion ")) {
+    if (ofBastion.has(error)) {
         return "bastion";
     }
     return isOfLogin ? "login" : "host-key";
 }
 
-/** The pauses are `limit` seconds on average. The first one is short, because a boot usually refuses logins only briefly. */
-function secondsAfterRefusal(refused: number, limit: number): number {
-    const first = Math.min(limit, 15);
-    return refused === 1 ? first : limit + (limit - first) / (refusedLogins - 2);
+/**
+ * Seconds until the next login. The first pause is short, because a boot usually refuses logins only briefly. The others share the rest.
+ * @param totalSeconds of all pauses until the host is given up
+ */
+function pauseAfterRefusal(refusals: number, totalSeconds: number): number {
+    const count = refusedLogins - 1;
+    const first = Math.min(totalSeconds / count, 15);
+    return refusals === 1 ? first : (totalSeconds - first) / (count - 1);
 }
 
 /** OpenSSH's client has algorithms that the SSH library lacks, such as post-quantum key exchange. The words are ssh2's. */
@@ -226,5 +241,5 @@ function reasonOf(error: unknown): string {
 /** A slow host keeps printing, and one that hangs does not. A login script in a loop would print forever. */
 function unlessStuck(seconds: number, ended: Promise<string>, work: EventEmitter): Promise<string> {
     const words = "the command did not finish";
-    return within(4 * seconds, words, within(seconds, words, ended, work));
+    return within(4 * seconds, "slow", words, within(seconds, "slow", words, ended, work));
 }

@@ -10,16 +10,28 @@ export class RefusedLogin extends NoLogin {
     logins = 1;
 }
 
+/** The host or its bastion shows another key than the expected one. */
+export class OtherHostKey extends Error {}
+
+/** The errors of a bastion, and not of the host behind it. They are of any of these classes. */
+export const ofBastion: WeakSet<Error> = new WeakSet();
+
 /** The last lines of what a host or `ssh` has said, in one line. */
 export function lastWords(text: string): string {
     const lines = text.split("\n").flatMap((line) => line.replace(/\p{Cc}/gu, " ").trim() || []);
     return lines.slice(-3).join(" ").slice(-400);
 }
 
+const beforeGreeting = " (the host said: ";
+
 /** Adds to the reason of a failed login what the host has said to its user, such as "System is booting up". */
 export function withGreeting(reason: string, greeting: string): string {
     const words = lastWords(greeting);
-    return words ? `${reason} (the host said: ${words})` : reason;
+    return words ? `${reason}${beforeGreeting}${words})` : reason;
+}
+
+export function withoutGreeting(reason: string): string {
+    return reason.split(beforeGreeting)[0];
 }
 
 /**

@@ -3,9 +3,12 @@ import { resolved } from "../pulumi/resolved";
 import type { Connection, ConnectionArgs } from "./connection";
 import { beginsExplanation, type Failure, mayBeLost } from "./failure";
 import { HostRunner, NotReached } from "./hostRunner";
-import { lastWords, loginSeconds, withGreeting } from "./loginFailure";
+import { lastWords, withGreeting } from "./loginFailure";
+import { hostsAtOnce, Limiter } from "./loginLimits";
 import { CommandFailed } from "./sshClient";
 import { asRoot, type Elevation, stdinFor } from "./sudo";
+import { symptomOf } from "./symptom";
+import { shortTimeouts } from "./timeouts";
 
 export interface Login {
     connection: pulumi.Input<ConnectionArgs>;
@@ -35,20 +38,11 @@ export interface RunOptions {
     say?: (words: string) => void;
 }
 
-/** Most hosts that have a connection at the same time. */
-export const hostsAtOnce = 50;
-
 /** Runs commands outside the engine, and returns their outcomes in the same order. */
 export async function runOnHosts(commands: HostCommand[], options: RunOptions): Promise<TimedOutcome[]> {
-    const { runner = new HostRunner({ connect: 5, login: loginSeconds }), say } = options;
-    const outcomes: TimedOutcome[] = [];
-    const waiting = commands.entries();
-    const work = async (): Promise<void> => {
-        for (const [index, command] of waiting) {
-            outcomes[index] = await runOnHost(command, runner, say);
-        }
-    };
-    await Promise.all(Array.from({ length: hostsAtOnce }, work));
+    const { runner = new HostRunner(shortTimeouts), say } = options;
+    const logins = new Limiter(hostsAtOnce);
+    const outcomes = await Promise.all(commands.map((command) => logins.run(() => runOnHost(command, runner, say))));
     await runner.close();
     return outcomes;
 }
@@ -90,7 +84,8 @@ export async function runOnHost(
             }
             return { stdout, ended: Date.now() };
         } catch (error) {
-            return failureOf(error as Error, output, report);
+            const sshSymptom = symptomOf(error as Error);
+            return { ...failureOf(error as Error, output, report), ...(sshSymptom && { sshSymptom }) };
         }
     };
     const first = await runWith(configured ?? saved);

@@ -9,15 +9,13 @@ import { resolved } from "../pulumi/resolved";
 import type { Attempt } from "./attempt";
 import { type Connection, isSameLogin } from "./connection";
 import { HostRunner } from "./hostRunner";
-import { loginSeconds } from "./loginFailure";
+import { deliveriesAtOnce, Limiter } from "./loginLimits";
 import { unknownText } from "./projectFiles";
 import { CommandFailed } from "./sshClient";
 import type { FirstStep, LastOutputsOf, StepArgs } from "./stepRunner";
 import { type StoredScripts, sendAgain, withStoredScripts } from "./storedScripts";
 import { asRoot } from "./sudo";
-
-/** `--parallel` does not limit these logins, and sshd drops some if more than ten begin at once (MaxStartups). */
-const loginsAtOnce = 10;
+import { stepTimeouts } from "./timeouts";
 
 /** A first step as a `remote.Command`. */
 export interface FirstCommand extends FirstStep, Pick<StepArgs, "connection"> {
@@ -32,9 +30,8 @@ export interface FirstCommand extends FirstStep, Pick<StepArgs, "connection"> {
  * stdin: a Command's client waits for a host that boots, and can use some keys that the program's cannot.
  */
 export class ScriptDelivery {
-    private readonly runner = new HostRunner({ connect: 10, login: loginSeconds, command: 120 });
-    private readonly waiting: (() => void)[] = [];
-    private logins = 0;
+    private readonly runner = new HostRunner({ ...stepTimeouts, command: 120 });
+    private readonly logins = new Limiter(deliveriesAtOnce);
 
     constructor(
         private readonly state: Promise<LastOutputsOf>,
@@ -103,14 +100,10 @@ export class ScriptDelivery {
     }
 
     private async inTurn(login: () => Promise<unknown>): Promise<void> {
-        if (++this.logins > loginsAtOnce) {
-            await new Promise<void>((resolve) => this.waiting.push(resolve));
-        }
         try {
-            await login();
+            await this.logins.run(login);
         } finally {
-            this.waiting.shift()?.();
-            if (--this.logins === 0) {
+            if (this.logins.isIdle) {
                 await this.runner.close();
             }
         }

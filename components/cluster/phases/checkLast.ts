@@ -6,7 +6,7 @@ import { masked } from "../../../config/validation/secrets";
 import { lacksNetwork } from "../../hostReport/advice";
 import { type ClusterStatus, type HostStatus, isReady } from "../../hostReport/clusterStatus";
 import { ClusterWatch } from "../../hostReport/clusterWatch";
-import { type Finding, isPassing } from "../../hostReport/finding";
+import { type Finding, isTransient } from "../../hostReport/finding";
 import { problemsOf, serviceProblems } from "../../hostReport/problems";
 import { resolved } from "../../pulumi/resolved";
 import { waitFor } from "../../pulumi/waiting";
@@ -28,8 +28,9 @@ const shown = 10;
  * warnings.
  * @throws RunError if such a host does not work, or if no master gives a report
  */
-export async function checkLast(run: Run, previous: PreviousCluster, { recorded }: Changes): Promise<void> {
+export async function waitForChangedHosts(run: Run, { recorded }: Changes): Promise<void> {
     const { plan, inputs, cluster } = run;
+    const { previous } = await run.checked;
     const { hosts, mustWork } = await recorded;
     const leftOut = new Set([...(await withoutTheirSteps(hosts)), ...pausedWorkers(plan).map(({ name }) => name)]);
     const changed = hosts.map(({ name }) => name).filter((name) => !leftOut.has(name));
@@ -183,7 +184,7 @@ export function findingsOf(status: ClusterStatus, leaving: PreviousHost[]): Name
         unknownMembers: status.unknownMembers.filter(stays),
     };
     return [...problemsOf(known)].flatMap(([name, all]) =>
-        all.filter((one) => !isPassing(one)).map((one) => ({ ...one, name })),
+        all.filter((one) => !isTransient(one)).map((one) => ({ ...one, name })),
     );
 }
 
