@@ -27,11 +27,21 @@ export function kubeadmPath(): string {
     return join(pieceFolder("bundle"), "bin", "kubeadm");
 }
 
+/** Returns the folder of the Pulumi CLI: that of the full engine, if this machine has built it. */
+export function engineFolder(): string {
+    const { finished } = piecePlaces(pieceNamed("full-engine", pieces), pieces);
+    return join(existsSync(finished) ? finished : pieceFolder("pulumi"), "bin");
+}
+
+/** Whether a piece is an official release, and not built here. */
+export function isPublished(name: string): boolean {
+    const { history } = piecePlaces(pieceNamed(name, pieces), pieces);
+    return existsSync(history) && !JSON.parse(readFileSync(history, "utf8")).source.startsWith("build");
+}
+
 /** Tells the program if the Kubernetes plugin is built here, from a source that drops an empty list from a chart's values by default. */
 export function pluginVariables(): NodeJS.ProcessEnv {
-    const { history } = piecePlaces(pieceNamed("pulumi-resource-kubernetes", pieces), pieces);
-    const isPublished = existsSync(history) && !JSON.parse(readFileSync(history, "utf8")).source.startsWith("build");
-    return isPublished ? {} : { KUBEADM_HA_ALLOW_NULL_VALUES: "true" };
+    return isPublished("pulumi-resource-kubernetes") ? {} : { KUBEADM_HA_ALLOW_NULL_VALUES: "true" };
 }
 
 export interface PulumiEnvironmentOptions {
@@ -51,7 +61,7 @@ export function pulumiEnvironment(options: PulumiEnvironmentOptions = {}): NodeJ
     const own = process.env;
     const environment: NodeJS.ProcessEnv = {
         ...own,
-        PATH: [join(pieceFolder("pulumi"), "bin"), dirname(process.execPath), own.PATH].filter(Boolean).join(delimiter),
+        PATH: [engineFolder(), dirname(process.execPath), own.PATH].filter(Boolean).join(delimiter),
         PULUMI_HOME: pulumiHome(),
         PULUMI_BACKEND_URL: options.backend ?? own.PULUMI_BACKEND_URL ?? `file://${join(stateFolder(), "pulumi")}`,
         PULUMI_SKIP_UPDATE_CHECK: "true",

@@ -11,6 +11,7 @@ import { kubernetesE2e } from "./kubernetes/kubernetesE2e";
 import { oldContainerd } from "./kubernetes/oldContainerd";
 import type { Piece } from "./piece";
 import { engine } from "./pulumi/engine";
+import { fullEngine } from "./pulumi/fullEngine";
 import { languages } from "./pulumi/languages";
 import { openstackPlugin } from "./pulumi/openstack";
 import { plugins } from "./pulumi/plugins";
@@ -38,6 +39,7 @@ export const pieces: Piece[] = [
     versitygw,
     addons,
     cilium,
+    fullEngine,
     ...languages,
     openstackPlugin,
     goPiece,
