@@ -12,7 +12,14 @@ import { ProgramWork } from "../pulumi/programWork";
 import { resolved } from "../pulumi/resolved";
 import type { AnyMaster } from "../ssh/anyMaster";
 import { type Chart, defaultNamespace, installChart } from "./chart";
-import { abandonedInstalls, attemptOf, type ChartAttempt, hasSucceeded, reversalsOf } from "./chartAttempts";
+import {
+    abandonedInstalls,
+    attemptOf,
+    type ChartAttempt,
+    hasSucceeded,
+    lacksAttempt,
+    reversalsOf,
+} from "./chartAttempts";
 import { addonValues } from "./chartValues";
 import { cilium } from "./cilium";
 import { wasStarted } from "./expiringJob";
@@ -191,6 +198,7 @@ export class Addons extends pulumi.ComponentResource {
         };
         const release = installChart(`${this.name}-${name}`, chart, this.optionsAfter(after), {
             attemptName: `${this.name}-${attemptOf(name)}`,
+            lacksAttempt: async () => lacksAttempt(await this.inState(), name),
             reversals: async (digest) => reversalsOf(await this.inState(), name, digest),
             beforeHelm,
             hadNullsAllowed: (attempt) =>

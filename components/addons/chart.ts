@@ -7,6 +7,7 @@ import { fullPath } from "../../config/files/readText";
 import { type AddonConfig, isLocalChart } from "../../config/schema/addons";
 import { hasSecretAt } from "../../config/validation/secrets";
 import { shortDigest } from "../hostFiles/shortDigest";
+import { Bookkeeping } from "../pulumi/bookkeeping";
 import { withSecretsMarked } from "../pulumi/keepSecret";
 import { resolved } from "../pulumi/resolved";
 import { afterWork } from "../pulumi/waiting";
@@ -26,6 +27,8 @@ export interface Chart extends Omit<AddonConfig, "manifest"> {
 export interface ChartHistory {
     /** Of the resource that records an attempt. */
     attemptName: string;
+    /** Whether the state has the release, but no such resource. */
+    lacksAttempt(): Promise<boolean>;
     reversals(digest: string): Promise<number>;
     beforeHelm(namespace: string, attempt: ChartAttempt): Promise<void>;
     /** Whether the last success was this attempt, with `allowNullValues`. */
@@ -73,8 +76,12 @@ export function installChart(
     const { parent } = options;
     const begun =
         history &&
-        new pulumi.Stash(history.attemptName, { input: secretOf((known) => known) }, { parent, dependsOn: earlier });
-    const dependsOn = Promise.resolve(earlier).then((resources) => [...resources, ...(begun ? [begun] : [])]);
+        new Bookkeeping(history.attemptName, { input: secretOf((known) => known) }, { parent, dependsOn: earlier });
+    const dependsOn = Promise.resolve(earlier).then(async (resources) => {
+        // The program waits for a record that `--target` may leave out.
+        await resolved(begun?.urn);
+        return begun && !(await history?.lacksAttempt()) ? [...resources, begun] : resources;
+    });
     // Since 4.30, the plugin keeps null anyway, and warns of this input. But removing only the input would upgrade the release.
     // The toolchain's build of the plugin is older, and sets the variable.
     const allowNullValues =

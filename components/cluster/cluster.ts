@@ -17,6 +17,7 @@ import { removeLostNodes, removeRevokedAgain } from "../nodes/lostHost";
 import type { Worker } from "../nodes/worker";
 import type { Ends } from "../pki/certificateWarnings";
 import { lastRecovered } from "../pki/recovered";
+import { Bookkeeping } from "../pulumi/bookkeeping";
 import { clusterType } from "../pulumi/clusterTypes";
 import { clusterIsComplete, expectCluster } from "../pulumi/earlyEnd";
 import { followRename } from "../pulumi/followRename";
@@ -125,7 +126,7 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     const beforeAddons = rollback.afterMasters([joined.on(on), ...updated.all]);
     const dnsAndProxy = updateKubeadmAddons(onMasterAfter(beforeAddons), prepared, child);
     publishCaBundle(onMasterAfter([joined.on(on), ...updated.all, ...dnsAndProxy]));
-    const mastersReady = afterAllMasters(shared, updated, child);
+    const mastersReady = afterAllMasters(run, shared, updated, child);
     const beforeWorkers = [granted, ...balancers.ready, ...dnsAndProxy];
     const updatedWorkers = updateWorkers(plan, workers, initialized, [
         ...beforeWorkers,
@@ -304,10 +305,10 @@ function withTransformations(
     return { ...opts, transformations };
 }
 
-/** Adds each resource below a component to the list, except for other components. */
+/** Adds each resource below a component to the list, except for other components and for bookkeeping. */
 function collectInto(resources: pulumi.Resource[]): pulumi.ResourceTransformation {
     return ({ resource }) => {
-        if (resource instanceof pulumi.CustomResource) {
+        if (resource instanceof pulumi.CustomResource && !(resource instanceof Bookkeeping)) {
             resources.push(resource);
         }
         return undefined;

@@ -47,7 +47,7 @@ export class Worker extends ClusterNode {
     }
 
     /** Runs `kubeadm join` (hosts/steps/join.sh): once, and again for each new disk. */
-    join(after: pulumi.Resource[]): HostStep {
+    join(after: pulumi.Input<pulumi.Resource>[]): HostStep {
         const files = this.joinFiles(this.identity, [this.certificates ?? []]);
         const inputs = { args: joinArguments(this.args.plan), files };
         const earlier = [this.prepared, ...after];

@@ -72,6 +72,29 @@ for (const version of releases) {
     });
 }
 
+describe("first 'pulumi up' with --target after an update from version 0.4.0", function () {
+    this.timeout(300_000);
+
+    let cluster: StandInCluster;
+    after(() => cluster?.remove());
+
+    it("changes a worker, adds one, and creates a resource that depends on the cluster", async () => {
+        cluster = await stackOfRelease("0.4.0", ".");
+        const file = join(cluster.stack.folder, "index.ts");
+        const own = '$&\nnew pulumi.Stash("own", { input: cluster.kubernetesVersion }, { dependsOn: cluster });';
+        writeFileSync(file, readFileSync(file, "utf8").replace(/.*KubeadmCluster.create.*/, own));
+        cluster.configure(cluster.config({}, undefined, ["w1", "w2"]));
+        const targets = ["**-w1-**", "**-w2**", "**-deletion-guard", "**::own"];
+        const options = targets.flatMap((target) => ["--target", target]);
+        assert.match(cluster.stack.planFile(...options), /release-w2-join/);
+        cluster.stack.upOrThrow(...options);
+        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.21"), ["prepare", "maintain"]);
+        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.22").sort(), ["hold", "hold", "join", "prepare"]);
+        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.11"), []);
+        assert.match(cluster.stack.stateFile(), /Stash::own"/);
+    });
+});
+
 for (const version of ["0.1.0", "0.2.0"]) {
     describe(`a state of version ${version} with runner: command`, function () {
         this.timeout(300_000);

@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { activeWorkers } from "../../../config/pools";
+import { Bookkeeping } from "../../pulumi/bookkeeping";
 import { formerChangeRecord } from "../../pulumi/earlierStates";
 import { unknownText } from "../../ssh/projectFiles";
 import type { NodeObject } from "../../workloads/objects";
@@ -81,7 +82,7 @@ async function record(run: Run, checked: CheckedState): Promise<RecordedChanges>
         // A saved plan must allow what the run finds: it knows more inputs than its preview.
         const input = isNew && pulumi.runtime.isDryRun() ? unknownText : value;
         const aliases = [{ name: `${run.inputs.name}-${formerChangeRecord}${suffix}` }];
-        return new pulumi.Stash(`${run.inputs.name}-changes${suffix}`, { input }, { parent: run.cluster, aliases });
+        return new Bookkeeping(`${run.inputs.name}-changes${suffix}`, { input }, { parent: run.cluster, aliases });
     };
     const from = reachedFoundations(previous);
     const prints = Object.fromEntries(

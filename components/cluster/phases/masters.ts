@@ -1,7 +1,8 @@
-import * as pulumi from "@pulumi/pulumi";
+import type * as pulumi from "@pulumi/pulumi";
 import type { ClusterContext } from "../../nodes/clusterContext";
 import { type JoiningMaster, reversedUpgrade } from "../../nodes/joiningMaster";
 import { allAtOnce, oneAtATime, type Rollout } from "../../nodes/rollout";
+import { Bookkeeping } from "../../pulumi/bookkeeping";
 import type { HostStep } from "../../ssh/hostStep";
 import { joinedMasters } from "../previousCluster";
 import type { Run } from "../run";
@@ -48,16 +49,23 @@ export function updateMasters(
  * One resource stands for the updates of all masters, and for `upgrade.after`. The engine writes the whole state for each resource
  * whose dependencies change, so those of a worker must not name the masters. It orders deletes only by direct dependencies: a
  * worker that leaves may do so beside or after the masters of the same run. Its workloads have moved before (removal.ts).
+ *
+ * If a running cluster lacks that resource, `--target` would not create it. The last update stands in for it then.
  */
 export function afterAllMasters(
+    run: Run,
     { cluster, gates, waits }: ClusterContext,
     updated: Rollout<JoiningMaster>,
     opts: pulumi.CustomResourceOptions,
-): pulumi.Resource {
+): Promise<pulumi.Resource> {
     const dependsOn = gates.behind(updated.all);
-    const ready = new pulumi.Stash(`${cluster}-masters-ready`, { input: true }, { ...opts, dependsOn });
-    waits.standsFor(ready, dependsOn);
-    return ready;
+    const ready = new Bookkeeping(`${cluster}-masters-ready`, { input: true }, { ...opts, dependsOn });
+    return run.afterChecks(({ previous }) => {
+        const isMissing = previous.isInitialized && !previous.stashes.includes("masters-ready");
+        const last = isMissing ? dependsOn[dependsOn.length - 1] : ready;
+        waits.standsFor(last, dependsOn);
+        return last;
+    });
 }
 
 /**

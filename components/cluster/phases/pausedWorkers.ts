@@ -21,7 +21,7 @@ export class PausedWorker extends NodeComponent {
         readonly config: NodeConfig,
         run: Run,
         context: ClusterContext,
-        after: pulumi.Resource[],
+        after: pulumi.Input<pulumi.Resource>[],
     ) {
         super(workerType, `${context.cluster}-${config.name}`, { parent: run.cluster });
         // The user's CA would have to sign it again otherwise.
@@ -43,7 +43,11 @@ export class PausedWorker extends NodeComponent {
 const order: Kind[] = ["host", "reset", "hold", "node", "leave", "leave-hold", "join"];
 
 /** @param after what other workers wait for, so that a paused one leaves before that */
-export function keepPausedWorkers(run: Run, context: ClusterContext, after: pulumi.Resource[]): PausedWorker[] {
+export function keepPausedWorkers(
+    run: Run,
+    context: ClusterContext,
+    after: pulumi.Input<pulumi.Resource>[],
+): PausedWorker[] {
     return pausedWorkers(run.plan).map((config) => new PausedWorker(config, run, context, after));
 }
 
@@ -51,7 +55,7 @@ export function keepPausedWorkers(run: Run, context: ClusterContext, after: pulu
 function keepResources(
     worker: string,
     parent: pulumi.Resource,
-    after: pulumi.Resource[],
+    after: pulumi.Input<pulumi.Resource>[],
     { previous, paused }: CheckedState,
     { cluster, plan, wholeCluster, gates }: ClusterContext,
 ): HostStep | undefined {

@@ -55,7 +55,7 @@ export class Rollback {
     }
 
     /** The masters' steps, for a step that follows them. In a rollback, it follows the rehearsal instead. */
-    afterMasters(steps: pulumi.Resource[]): Step[] {
+    afterMasters(steps: (pulumi.Resource | Promise<pulumi.Resource>)[]): Step[] {
         const { begun, run } = this;
         return begun ? steps.map((step) => run.work.start(begun.then((instead) => instead ?? step))) : steps;
     }

@@ -32,6 +32,6 @@ export function updateWorkers(
 }
 
 /** All new workers join at once. */
-export function joinWorkers(workers: Worker[], after: pulumi.Resource[]): Rollout<Worker> {
+export function joinWorkers(workers: Worker[], after: pulumi.Input<pulumi.Resource>[]): Rollout<Worker> {
     return allAtOnce(workers, (worker) => worker.join(after));
 }
