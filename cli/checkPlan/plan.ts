@@ -3,7 +3,7 @@ import { z } from "zod";
 import { maintainedVersion } from "../../components/hostFiles/maintainCommand";
 import { clusterType, foundingType } from "../../components/pulumi/clusterTypes";
 import { stashType, stepTypes } from "../../components/pulumi/pluginTypes";
-import { attemptSuffix } from "../../components/pulumi/resourceNames";
+import { attemptSuffix, probePrefix } from "../../components/pulumi/resourceNames";
 import { storedArguments } from "../../components/pulumi/steps";
 import { parseUrn, type Urn } from "../../components/pulumi/urn";
 
@@ -188,6 +188,7 @@ function isBookkeeping(urn: string): boolean {
         types.includes(clusterType) &&
         types.includes(stashType) &&
         (name.endsWith(attemptSuffix) ||
+            name.startsWith(probePrefix) ||
             /-((changes|drains)(-ended)?|masters-ready|taints-applied|unreachable)$/.test(name))
     );
 }

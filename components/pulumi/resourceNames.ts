@@ -53,6 +53,9 @@ function withHolds(names: HostStepName[]): Kind[] {
 export const attemptSuffix = "-attempt";
 export const undoSuffix = "-undo";
 
+/** Precedes the name of a step, in that of the record which shows whether `--exclude` matches it. No cluster has such a name. */
+export const probePrefix = "unreachable::";
+
 export function resourceName(cluster: string, host: string, kind: string): string {
     return `${cluster}-${host}-${kind}`;
 }

@@ -1,8 +1,9 @@
 import { strict as assert } from "node:assert";
+import { spawn } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { StandInCluster } from "../support/engine/standInCluster";
-import { freePort } from "../support/port";
+import { freePort, portAnswers } from "../support/port";
 
 /** The program's pauses between two logins take a tenth of a second. */
 const impatient = `
@@ -10,6 +11,15 @@ const timers = require("node:timers/promises");
 const { setTimeout } = timers;
 timers.setTimeout = (_, ...rest) => setTimeout(100, ...rest);
 module.exports = require("kubeadm-ha/program");
+`;
+
+/** Passes connections to w2 on from one port to another. Without it, w2 is off. */
+const relay = `
+const net = require("node:net");
+const [from, to] = process.argv.slice(1).map(Number);
+net.createServer((client) => {
+    require("node:stream").pipeline(client, net.connect(to, "127.0.0.22"), client, () => {});
+}).listen(from, "127.0.0.22");
 `;
 
 for (const runner of ["command", "plugin"] as const) {
@@ -37,8 +47,14 @@ for (const runner of ["command", "plugin"] as const) {
             cluster = await StandInCluster.start("look");
             writeFileSync(join(cluster.stack.folder, "index.js"), impatient);
             closed = await freePort("127.0.0.22");
-            configure();
-            cluster.stack.upOrThrow();
+            const power = spawn(process.execPath, ["--eval", relay, `${closed}`, `${cluster.hosts.port}`]);
+            try {
+                await portAnswers(closed, "127.0.0.22", () => "the relay has not started");
+                configure({}, { ssh: { port: closed } });
+                cluster.stack.upOrThrow();
+            } finally {
+                power.kill();
+            }
         });
         after(() => cluster?.remove());
 
@@ -54,5 +70,17 @@ for (const runner of ["command", "plugin"] as const) {
             cluster.stack.upOrThrow("--exclude", "**-w2-**");
             assert.equal(cluster.hosts.stepsOn("127.0.0.21").at(-1), "maintain");
         });
+
+        if (runner === "command") {
+            it("goes on if the user excludes each step that would run there, and otherwise names the others", () => {
+                configure({ ...setting, proxy: { http: "http://127.0.0.1:3128" } }, { ssh: { port: closed } });
+                const options = ["--exclude", "**::look-w2-node"];
+                assert.match(upWithoutSteps(...options).output, /cannot reach w2.*lacks '\*\*-w2-host'\./s);
+
+                const before = cluster.hosts.stepsOn("127.0.0.21").length;
+                cluster.stack.upOrThrow(...options, "--exclude", "**-w2-host");
+                assert.ok(cluster.hosts.stepsOn("127.0.0.21").slice(before).includes("maintain"));
+            });
+        }
     });
 }

@@ -15,17 +15,23 @@ export interface ChangedHost {
     name: string;
     /** Those that are created or updated. A host without any has only deletes. */
     steps: DueStep[];
+    /** The names of those that are deleted, without that of the cluster. */
+    deleted: string[];
+    /** Set before the first step, if the host does not answer and `--exclude` has left it out. */
+    isExcluded?: boolean;
     /** That of its first step. */
     connection: DueStep["connection"] | ConnectionArgs;
 }
 
 export async function changedHosts(run: Run, checked: CheckedState): Promise<ChangedHost[]> {
+    const losing = withDeletes(run, checked);
+    const deletedOn = new Map(losing.map(({ name, deleted }) => [name, deleted]));
     const hosts = new Map<string, ChangedHost>();
     for (const step of await run.planned.due(new Map(checked.previous.steps.map((one) => [one.name, one])))) {
         const host = hosts.get(step.host) ?? { name: step.host, steps: [], connection: step.connection };
-        hosts.set(step.host, { ...host, steps: [...host.steps, step] });
+        hosts.set(step.host, { ...host, steps: [...host.steps, step], deleted: deletedOn.get(step.host) ?? [] });
     }
-    return [...hosts.values(), ...withDeletes(run, checked).filter(({ name }) => !hosts.has(name))];
+    return [...hosts.values(), ...losing.filter(({ name }) => !hosts.has(name))];
 }
 
 /** The hosts that leave, and those that lose a step such as `drain`. No delete connects to a lost or paused one. */
@@ -37,9 +43,11 @@ function withDeletes(run: Run, { previous }: CheckedState): ChangedHost[] {
     );
     const away = new Set([...plan.lost, ...plan.lostLoadBalancers, ...pausedWorkers(plan)].map(({ name }) => name));
     return [...previous.hosts.keys()].flatMap((name) => {
-        const step = deleted.find((one) => one.name.startsWith(`${name}-`) && kindOf(one.name, name));
-        const connection = revealed(step?.outputs.connection) as Connection | undefined;
-        return connection && !away.has(name) ? [{ name, steps: [], connection }] : [];
+        const own = deleted.filter((one) => one.name.startsWith(`${name}-`) && kindOf(one.name, name));
+        const connection = revealed(own[0]?.outputs.connection) as Connection | undefined;
+        return connection && !away.has(name)
+            ? [{ name, steps: [], deleted: own.map((one) => one.name), connection }]
+            : [];
     });
 }
 

@@ -164,7 +164,8 @@ async function withoutTheirSteps(hosts: ChangedHost[]): Promise<string[]> {
     const hasRun = await Promise.all(
         steps.map(async ({ resource, update }) => (await resolved(resource.update)) === update),
     );
-    return steps.filter((_, index) => !hasRun[index]).map(({ host }) => host);
+    const excluded = hosts.filter(({ isExcluded }) => isExcluded).map(({ name }) => name);
+    return [...excluded, ...steps.filter((_, index) => !hasRun[index]).map(({ host }) => host)];
 }
 
 type NamedFinding = Finding & { name: string };

@@ -7,10 +7,12 @@ import { resolved } from "../../pulumi/resolved";
 import type { Connection } from "../../ssh/connection";
 import { type Failure, failedAtInWords, mayBeLost } from "../../ssh/failure";
 import { loginTimeout, reachHosts } from "../../ssh/reachHosts";
+import { addedNodes } from "../previousCluster";
 import type { CheckedState, Run } from "../run";
 import { someNames } from "../someNames";
 import type { ChangedHost } from "./changedHosts";
 import type { Changes } from "./changes";
+import { stepsNotExcluded } from "./excludedSteps";
 
 /** Logs in to all hosts that the run is going to change or remove. @throws RunError if one cannot be reached */
 export function lookFirst(run: Run, { recorded }: Changes): Promise<void> {
@@ -27,13 +29,20 @@ export function lookFirst(run: Run, { recorded }: Changes): Promise<void> {
             const lines = silent.map(({ name }) => inWords(name, failures.get(name) as Failure, run, checked));
             await pulumi.log.warn(masked(lines.join("\n")), run.cluster);
         }
-        const isLeftOut = await Promise.all(silent.map((host) => isExcluded(host, attempt, run)));
-        const needed = silent.filter((_, index) => !isLeftOut[index]).map(({ name }) => name);
+        const remaining = await Promise.all(silent.map((host) => stepsNotExcluded(host, attempt, run)));
+        const needed = silent.filter((_, index) => remaining[index].length > 0).map(({ name }) => name);
         if (needed.length > 0) {
             await end(!isUnfinished);
+            const patterns = someNames(remaining.flat().map((step) => `'**-${step}'`));
             throw new pulumi.RunError(
-                `No host was changed, because this run cannot reach ${someNames(needed)}. The warning about that says what to do.`,
+                `No host was changed, because this run cannot reach ${someNames(needed)}. The warning about that says what to do.\n` +
+                    `If you use --exclude, it needs patterns instead of URNs, and lacks ${patterns}.`,
             );
+        }
+        // A new node must work before the former ones leave.
+        const added = addedNodes(run.plan, checked.previous);
+        for (const host of silent) {
+            host.isExcluded = !added.includes(host.name);
         }
     });
 }
@@ -62,17 +71,6 @@ function announcer({ cluster }: Run): (names: string[]) => void {
         }
         shown = words;
     };
-}
-
-/** The engine shows a program its option --exclude only by skipping a resource. The next run deletes this one. */
-async function isExcluded(
-    { name, steps }: ChangedHost,
-    attempt: number,
-    { inputs, work, cluster }: Run,
-): Promise<boolean> {
-    const parent = steps.find((step) => step.name.startsWith(`${name}-`))?.parent ?? cluster;
-    const probe = new pulumi.Stash(`${inputs.name}-${name}-unreachable`, { input: attempt }, { parent });
-    return (await work.saved(probe)) !== attempt;
 }
 
 function inWords(name: string, { failed, failedAt }: Failure, { plan }: Run, { previous }: CheckedState): string {

@@ -22,7 +22,10 @@ describe("the last check of a run", () => {
      * Checks a run with `cni: none`. The time to wait is over after the first answer.
      * @param reports by host. The others end the command without one
      */
-    function check(reports: Record<string, string>, { mustWork = ["w3"], leaving = [] as string[], drained = false }) {
+    function check(
+        reports: Record<string, string>,
+        { mustWork = ["w3"], leaving = [] as string[], drained = false, isExcluded = false },
+    ) {
         const workers = [{ name: "w3", host: "192.0.2.23", hostKey, drained }];
         const plan = planCluster(smallCluster({ workers, network: { cni: "none" } }));
         const former = ["m1", "m2", "m3", ...leaving];
@@ -41,7 +44,7 @@ describe("the last check of a run", () => {
         };
         Object.assign(console, { log() {}, warn() {} }); // where Pulumi writes without an engine
         const login = (host: string) => ({ connection: { host }, elevation: { how: "root" } });
-        const recorded = { hosts: [{ name: "w3", steps: [] }], mustWork };
+        const recorded = { hosts: [{ name: "w3", steps: [], isExcluded }], mustWork };
         const done = checkLast({ plan, inputs: { access: { login }, runner: { name: "command" } } }, previous, {
             recorded,
         });
@@ -60,6 +63,8 @@ describe("the last check of a run", () => {
 
     it("needs no API server if the run has restarted nothing", () =>
         check({ w3: joined, m3: joined }, { mustWork: [] }));
+
+    it("does not wait for a host that is off, and whose steps are excluded", () => check({}, { isExcluded: true }));
 
     it("keeps the former nodes until the Node of their successor is seen", async () => {
         const replacing = (m2: string) => check({ w3: joined, m2 }, { leaving: ["w1", "w2"] });

@@ -1,0 +1,25 @@
+import type * as pulumi from "@pulumi/pulumi";
+import { Bookkeeping } from "../../pulumi/bookkeeping";
+import { probePrefix } from "../../pulumi/resourceNames";
+import type { Run } from "../run";
+import type { ChangedHost } from "./changedHosts";
+
+/**
+ * Returns the names of the host's steps that would run or be deleted, without that of the cluster.
+ *
+ * The engine shows a program its option --exclude only by skipping a resource. So records that are named like the steps, or like
+ * the host, show what a pattern matches. The next run deletes them. A whole URN matches only the step itself, which cannot be
+ * registered before the steps that it follows. Source: Pulumi's pkg/resource/deploy/step_generator.go, getDependencySteps
+ */
+export async function stepsNotExcluded(host: ChangedHost, attempt: number, run: Run): Promise<string[]> {
+    const cluster = run.inputs.name;
+    const ofHost = host.steps.find(({ name }) => name.startsWith(`${host.name}-`))?.parent;
+    const isSkipped = async (name: string, parent: pulumi.Resource = run.cluster): Promise<boolean> =>
+        (await run.work.saved(new Bookkeeping(name, { input: attempt }, { parent }))) !== attempt;
+    const steps = [...host.steps, ...host.deleted.map((name) => ({ name, parent: ofHost }))];
+    const skipped = await Promise.all(
+        steps.map(({ name, parent }) => isSkipped(`${probePrefix}${cluster}-${name}`, parent)),
+    );
+    const remaining = steps.filter((_, index) => !skipped[index]).map(({ name }) => name);
+    return remaining.length === 0 || (await isSkipped(`${cluster}-${host.name}-unreachable`, ofHost)) ? [] : remaining;
+}
