@@ -73,6 +73,9 @@ export function rankInNode(kind: Kind, name: string): number {
 export const attemptSuffix = "-attempt";
 export const undoSuffix = "-undo";
 
+/** Precedes the name of a step, in that of the record which shows whether `--exclude` matches it. No cluster has such a name. */
+export const probePrefix = "unreachable::";
+
 export function resourceName(cluster: string, host: string, kind: string): string {
     return `${cluster}-${host}-${kind}`;
 }

@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { Bookkeeping } from "../../pulumi/bookkeeping";
 import { formerChangeRecord } from "../../pulumi/earlierStates";
 import { unknownText } from "../../ssh/projectFiles";
 import type { ChangeRecord } from "../previousCluster";
@@ -53,6 +54,6 @@ export class RunRecord {
         // A saved plan must allow what the run finds: it knows more inputs than its preview.
         const input = this.isNew && pulumi.runtime.isDryRun() ? unknownText : value;
         const aliases = [{ name: `${inputs.name}-${formerChangeRecord}${suffix}` }];
-        return new pulumi.Stash(`${inputs.name}-changes${suffix}`, { input }, { parent: cluster, aliases });
+        return new Bookkeeping(`${inputs.name}-changes${suffix}`, { input }, { parent: cluster, aliases });
     }
 }
