@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { rollBackFrom } from "../../../config/upgradePolicy";
 import { type DeliveredFile, listFile } from "../../hostFiles/delivery";
 import type { ClusterContext } from "../../nodes/clusterContext";
+import { Bookkeeping } from "../../pulumi/bookkeeping";
 import { allSucceed } from "../../pulumi/waiting";
 import { AnyMaster } from "../../ssh/anyMaster";
 import { rollbackAttempts, usedSettings } from "../checks/rollback";
@@ -88,7 +89,7 @@ export class Rollback {
         const { plan, work, inputs, cluster } = this.run;
         const input = { ...rollbackAttempts(plan, previous), ...(begunFrom && { begunFrom }) };
         if (input.begunFrom || input.reverted > 0) {
-            await work.saved(new pulumi.Stash(`${inputs.name}-rollback-attempts`, { input }, { parent: cluster }));
+            await work.saved(new Bookkeeping(`${inputs.name}-rollback-attempts`, { input }, { parent: cluster }));
         }
     }
 
@@ -138,6 +139,6 @@ export function recordRollbacks(run: Run, masters: pulumi.Resource[]): Promise<p
     return run.afterChecks(({ previous }) => {
         const input = usedSettings(run.plan, previous).join(" ");
         const opts = { parent: run.cluster, dependsOn: rollBackFrom(run.plan) ? masters : [] };
-        return input ? [new pulumi.Stash(`${run.inputs.name}-rollbacks`, { input }, opts)] : [];
+        return input ? [new Bookkeeping(`${run.inputs.name}-rollbacks`, { input }, opts)] : [];
     });
 }
