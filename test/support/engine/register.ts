@@ -3,6 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import * as settings from "@pulumi/pulumi/runtime/settings";
 import { KubeadmCluster, type KubeadmClusterArgs } from "../../../components/cluster/cluster";
 import { deliver } from "../../../components/hostFiles/delivery";
+import { traceErrorsOnly } from "../../../components/pulumi/stackTraces";
 import { testCa } from "../pki/testCa";
 
 /** Registered resource as the engine receives it. Secrets are wrapped and marked. */
@@ -49,11 +50,14 @@ export function registered(): Registered[] {
 /** Registers a cluster with mocks instead of the engine and plugins, and returns the registered resources. */
 export async function register(...clusters: [string, KubeadmClusterArgs][]): Promise<Registered[]> {
     const { log } = console;
+    const { prepareStackTrace } = Error;
     console.log = () => {}; // each cluster prints its summary
+    traceErrorsOnly(); // the SDK's traces take half of the time
     try {
         return await registerAll(clusters);
     } finally {
         console.log = log;
+        Error.prepareStackTrace = prepareStackTrace;
     }
 }
 
