@@ -16,8 +16,6 @@ export interface Change {
 
 type Configure = (changes: { hosts: Record<string, object> }) => ClusterConfig;
 
-const stepsByConfig = new Map<string, ReturnType<typeof stepsOf>>();
-
 /** Applies changes to a cluster, and compares it after each with the hosts that it should have. */
 export class History {
     private readonly present: Set<string>;
@@ -165,11 +163,7 @@ export class History {
     }
 
     private steps(host: string, names: string[], hosts: Record<string, object>): Step[] {
-        const config = this.configure({ hosts });
-        const key = JSON.stringify(config);
-        const select = stepsByConfig.get(key) ?? stepsOf(config);
-        stepsByConfig.set(key, select);
-        return select(host, ...names);
+        return stepsOf(this.configure({ hosts }))(host, ...names);
     }
 }
 

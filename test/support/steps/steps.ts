@@ -19,18 +19,22 @@ export interface Step {
     input(printed: Record<string, string>): Promise<{ args: string[]; stdin: string }>;
 }
 
+/** The resources of each cluster and configuration. The test files of a process share them. */
+const registrations = new Map<string, Promise<Registered[]>>();
+
 /**
  * Returns a function that selects steps of a host, with the arguments and stdin that the components give them.
  * @param cluster "other" has a different id and CA
  */
 export function stepsOf(config: ClusterConfig, cluster: "ours" | "other" = "ours") {
-    let resources: Promise<Registered[]> | undefined;
+    const key = JSON.stringify([cluster, config]);
     return (host: string, ...names: string[]): Step[] =>
         names.map((name) => ({
             host,
             name,
             async input() {
-                resources ??= register([cluster, config]);
+                const resources = registrations.get(key) ?? register([cluster, config]);
+                registrations.set(key, resources);
                 const { args, stdin } = inputIn(await resources, host, name);
                 return { args, stdin: cluster === "ours" ? stdin : withOtherCa(stdin) };
             },
