@@ -9,8 +9,8 @@ const description = `Runs the tests. With names, it runs only those.
 
 npm test [-- NAME…]                  needs no root, and builds nothing: ${titlesOf(suites.quick)}
 npm run lint                         only the linter and the types
-npm run test:hosts                   only the tests of whole steps
-npm run test:integration [-- NAME…]  with real programs and lab hosts: ${titlesOf(suites.integration)}
+npm run test:hosts                   all tests of whole steps, including the slow ones
+npm run test:integration [-- NAME…]  slow tests, real programs and lab hosts: ${titlesOf(suites.integration)}
 npm test -- all                      both npm test and test:integration
 npm run test:long [-- NAME…]         the scenarios on clusters: ${titlesOf(suites.long)}
                                      parts of them: ${titlesOf(withinScenarios)}`;
@@ -35,7 +35,10 @@ async function main(): Promise<number> {
     // CI systems often keep only the end of a long log.
     process.stdout.write(reports.join(""));
     if (suite === "quick" && names.length === 0) {
-        console.log("\nThe tests that need the Pulumi engine, kubeadm, sshd or root: npm run test:integration");
+        console.log(
+            "\nThe slow step tests and unit tests, which need no root either: npm run test:integration -- slow",
+        );
+        console.log("These and the tests that need the Pulumi engine, kubeadm, sshd or root: npm run test:integration");
     }
     console.log(`\n${said(total)}`);
     return total.failed === 0 && total.passed > 0 ? 0 : 1;

@@ -1,3 +1,4 @@
+import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { type BuildTool, ensureTools } from "../toolchain/buildTools";
 import { commandOnPath } from "../toolchain/commandOnPath";
@@ -9,6 +10,7 @@ import { suitePiece } from "./conformance/suite";
 import { longTest, longTests } from "./longTests";
 import { optionalInCi } from "./optionalStage";
 import { filesOf, groups, parts as partsOfScenarios } from "./scenarios";
+import { slowTests } from "./slowTests";
 import { check, goModule, mocha, type Stage } from "./stages";
 import { git } from "./support/git";
 import { newestRelease, oldReleases } from "./support/lab/otherReleases";
@@ -22,8 +24,10 @@ interface Part extends Stage {
 
 const bin = (name: string) => join(projectFolder, "node_modules", ".bin", name);
 const inParallel = (files: string) => ["--parallel", "--jobs=2", files];
+const onAllCores = (args: string[]) => ["--parallel", `--jobs=${Math.min(availableParallelism(), 8)}`, ...args];
 const withoutLong = (name: string) => [`test/cluster/${name}.test.ts`, "--grep", "@long", "--invert"];
 const stepTests = inParallel("test/steps/*.test.ts");
+const quickTests = ["test/steps/*.test.ts", "test/unit/**/*.test.ts", ...slowTests.map((files) => `--ignore=${files}`)];
 
 const sshTools: BuildTool[] = ["sshd", "ssh-keygen", "ssh-agent"];
 const aptTools: BuildTool[] = ["gpg", "dpkg-deb", "apt-ftparchive"];
@@ -45,10 +49,11 @@ const staticChecks: Part[] = [
     check("types", bin("tsc"), ["--noEmit"]),
 ];
 
-const quick: Part[] = [...staticChecks, mocha("mocha", [])];
+const quick: Part[] = [...staticChecks, mocha("mocha", onAllCores(quickTests))];
 
-/** CI skips the last stages if it runs out of time. So a real cluster and the guards of data come first, and our own tools last. */
+/** CI skips the last stages if it runs out of time. So the guards of data and a real cluster come first, and our own tools last. */
 const integration: Part[] = [
+    mocha("slow", onAllCores(slowTests)),
     { ...onShellScripts("shellcheck", () => "shellcheck", ["--shell=bash"]), tools: ["git", "shellcheck"] },
     {
         ...onShellScripts("shfmt", () => join(pieceFolder("shfmt"), "bin", "shfmt"), ["-i", "2", "-ci", "-bn", "-d"]),
@@ -68,7 +73,7 @@ const integration: Part[] = [
     { ...mocha("outside", ["test/outside/*.test.ts"]), ...withLab },
     { ...mocha("lab", ["test/lab/*.test.ts"]), ...withLab },
     { ...goModule("command-plugin", "toolchain/command-plugin"), ...withEngine },
-    // npm test runs the same tests with a sample of the points.
+    // npm test and the stage "slow" run the same tests with a sample of the points.
     optionalInCi(mocha("steps", stepTests, { env: { STEP_POINTS: "all" } }), [
         "hosts",
         "components",

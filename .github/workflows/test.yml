@@ -26,3 +26,4 @@ jobs:
         with:
           node-version: 22.24.0
       - run: npm test
+      - run: npm run test:integration -- slow

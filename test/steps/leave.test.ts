@@ -76,7 +76,8 @@ describe("worker whose removal was killed and taken back", () => {
     });
 });
 
-describe("master whose removal was killed", () => {
+describe("master whose removal was killed", function () {
+    this.timeout(300_000);
     const hasLeftEtcd = situation(stackedCluster, (cluster) =>
         cluster.interrupt(onStacked("m3", "leave")[0], /delete node/),
     );

@@ -67,7 +67,8 @@ describeChange("prepare with 'reset: true': a stopped worker of another cluster,
     },
 });
 
-describe("a lost host that is back, and whose wipe was killed", () => {
+describe("a lost host that is back, and whose wipe was killed", function () {
+    this.timeout(300_000);
     const memberIsBack = situation(threeMembers, async (cluster) => {
         cluster.switchOff("e3");
         await cluster.run(...stepsOf(external({ hosts: { e3: { lost: true } } }))("e1", "forget-etcd"));
