@@ -27,6 +27,8 @@ const inParallel = (files: string) => ["--parallel", "--jobs=2", files];
 const onAllCores = (args: string[]) => ["--parallel", `--jobs=${Math.min(availableParallelism(), 8)}`, ...args];
 const withoutLong = (name: string) => [`test/cluster/${name}.test.ts`, "--grep", "@long", "--invert"];
 const stepTests = inParallel("test/steps/*.test.ts");
+// In parallel, mocha would fail for each file without such a test.
+const testsWithPoints = [...stepTests, "--grep=@points", "--no-fail-zero"];
 const quickTests = ["test/steps/*.test.ts", "test/unit/**/*.test.ts", ...slowTests.map((files) => `--ignore=${files}`)];
 
 const sshTools: BuildTool[] = ["sshd", "ssh-keygen", "ssh-agent"];
@@ -73,8 +75,8 @@ const integration: Part[] = [
     { ...mocha("outside", ["test/outside/*.test.ts"]), ...withLab },
     { ...mocha("lab", ["test/lab/*.test.ts"]), ...withLab },
     { ...goModule("command-plugin", "toolchain/command-plugin"), ...withEngine },
-    // npm test and the stage "slow" run the same tests with a sample of the points.
-    optionalInCi(mocha("steps", stepTests, { env: { STEP_POINTS: "all" } }), [
+    // npm test and the stage "slow" run these tests with a sample of the points, and all other step tests.
+    optionalInCi(mocha("steps", testsWithPoints, { env: { STEP_POINTS: "all" } }), [
         "hosts",
         "components",
         "config",

@@ -35,10 +35,13 @@ interface Point {
 const all = process.env.STEP_POINTS === "all";
 const seed = process.env.STEP_SEED ?? "1";
 
-/** Tests a change: run twice, interrupted and repeated, interrupted and taken back. */
+/**
+ * Tests a change: run twice, interrupted and repeated, interrupted and taken back.
+ * The tag @points selects these tests for the stage that runs all points.
+ */
 export function describeChange(title: string, change: Change): void {
     const { given, steps, check, takeBack, startsOver, changesAgain, hasOutage } = change;
-    describe(title, function () {
+    describe(`${title} @points`, function () {
         this.timeout(all ? 1_800_000 : 300_000);
         let cluster: Cluster;
         const points: Point[] = [];
