@@ -1,6 +1,7 @@
 import type { ClusterStatus } from "../../components/hostReport/clusterStatus";
 import { problemsOf } from "../../components/hostReport/problems";
 import { exitStatusOf, type Finding } from "../findings";
+import { publicJson } from "../publicJson";
 import type { Stack } from "../stack/stack";
 import { statusWith } from "../stack/statusWith";
 import { inWords } from "./inWords";
@@ -8,9 +9,6 @@ import { pageOf } from "./page";
 import { drawTopology } from "./topology";
 
 type Form = Partial<Record<"json" | "html" | "svg", boolean>>;
-
-/** The JSON is a public interface, and these are not part of it. */
-const internalFields = ["remediedBy", "causingFiles", "sshSymptom"];
 
 export async function run(stack: Stack, form: Form): Promise<number> {
     const status = await statusWith(stack, stack.hosts());
@@ -21,14 +19,10 @@ export async function run(stack: Stack, form: Form): Promise<number> {
 
 function render(status: ClusterStatus, problems: Map<string, Finding[]>, { json, html, svg }: Form): string {
     if (json) {
-        return JSON.stringify({ ...status, problems: Object.fromEntries(problems) }, withoutInternalFields, 2);
+        return publicJson({ ...status, problems: Object.fromEntries(problems) });
     }
     if (html) {
         return pageOf(status, problems, new Date());
     }
     return svg ? drawTopology(status, problems) : inWords(status, problems);
-}
-
-function withoutInternalFields(key: string, value: unknown): unknown {
-    return internalFields.includes(key) ? undefined : value;
 }

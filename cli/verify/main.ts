@@ -1,5 +1,6 @@
 import { constants } from "node:os";
 import { exitStatusOf } from "../findings";
+import { publicJson } from "../publicJson";
 import type { Stack } from "../stack/stack";
 import { inWords } from "./inWords";
 import { judge } from "./judgement";
@@ -24,6 +25,6 @@ export async function run(stack: Stack, { json, wait }: { json?: boolean; wait: 
     });
     const findings = judge(verification);
     const all = { stack: stack.name, ...verification, problems: Object.fromEntries(findings) };
-    console.log(json ? JSON.stringify(all, null, 2) : inWords(verification.nodes, findings));
+    console.log(json ? publicJson(all) : inWords(verification.nodes, findings));
     return exitStatusOf(findings);
 }
