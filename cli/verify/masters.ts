@@ -1,3 +1,4 @@
+import { parseAnswer } from "../../components/hostReport/hostAnswer";
 import { commandLine } from "../../config/commandLine";
 import { label } from "./objects";
 import type { RunScript } from "./scripts";
@@ -20,16 +21,21 @@ export class Masters {
     /** @throws Error if it fails on all masters */
     async do(action: Action, more: Record<string, string> = {}): Promise<string> {
         const failures = new Map<string, string[]>();
+        let notJoined = 0;
         for (const host of this.names) {
             const settings = { ACTION: action, LABEL: label, RUN: this.id, ...more };
             const [outcome] = await this.run("objects", [{ host, settings }], this.seconds);
             if ("stdout" in outcome) {
-                return outcome.stdout;
+                if (parseAnswer(outcome.stdout).facts.membership !== "none") {
+                    return outcome.stdout;
+                }
+                notJoined++;
             }
-            failures.set(outcome.failed, [...(failures.get(outcome.failed) ?? []), host]);
+            const reason = "failed" in outcome ? outcome.failed : "is not part of the cluster yet";
+            failures.set(reason, [...(failures.get(reason) ?? []), host]);
             this.names = [...this.names.filter((name) => name !== host), host];
         }
-        if ([...failures.keys()].every((reason) => reason.includes("is not part of the cluster yet"))) {
+        if (notJoined === this.names.length) {
             throw new Error(
                 `No master is part of the cluster yet (${this.names.join(", ")}), so there is nothing to verify. Run 'pulumi up' first.`,
             );

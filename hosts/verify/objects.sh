@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # objects: manages the objects of `npm run verify` through this master's API server.
 # Reads settings from stdin, as shell variables:
-#   ACTION    look    prints what hosts/status/cluster.sh does
+#   ACTION    look    prints what hosts/status/cluster.sh does, or "fact membership none" on a host that has not joined
 #             create  removes the objects of earlier runs, and creates SERVICE and then OBJECTS
 #             list    prints this run's objects, as soon as all pods have an address, or after WAIT seconds
 #             remove  removes this run's objects. Prints "replaced" if another run has done that
@@ -26,8 +26,8 @@ in_namespace() { ask_own_api_server "$1" --namespace kube-system "${@:2}"; }
 look() {
   local nodes
   if [ ! -e /etc/kubernetes/admin.conf ]; then
-    echo "is not part of the cluster yet" >&2
-    exit 1
+    printf 'fact\tmembership\tnone\n'
+    return
   fi
   nodes=$(list_nodes 30)
   echo "$nodes"

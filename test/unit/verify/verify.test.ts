@@ -238,11 +238,17 @@ describe("verify", () => {
     it("says that there is nothing to verify before the first 'pulumi up'", async () => {
         const libraries = ["lib/core/own-tools.sh", "lib/node/manifests.sh"];
         const host = new HostFolder(undefined, [...libraries, "verify/objects.sh", "status/cluster.sh"]);
-        const { stderr } = host.run([], "echo ACTION=look | bash scripts/verify/objects.sh");
+        const { stdout } = host.run([], "echo ACTION=look | bash scripts/verify/objects.sh");
         host.remove();
         const cluster = sized(2);
-        cluster.outcome = () => ({ failed: stderr });
+        cluster.outcome = () => ({ stdout });
         await assert.rejects(cluster.verify(), /No master is part of the cluster yet.*Run 'pulumi up' first/);
+
+        const growing = new Cluster(["m1", "m2", "m3"]);
+        growing.outcome = (_, name) => (name === "m3" ? { failed: "is off" } : { stdout });
+        await assert.rejects(growing.verify(), /m1, m2: is not part of the cluster yet\n {2}m3: is off/);
+        growing.outcome = (action, name) => action === "look" && name === "m1" && { stdout };
+        assert.deepEqual(await growing.findings(), []);
     });
 
     it("removes its objects if the API refuses some, and if it is ended", async () => {
