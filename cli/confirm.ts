@@ -1,10 +1,12 @@
 import { stdin, stdout } from "node:process";
 import { createInterface } from "node:readline/promises";
 
-/** Asks the user to confirm what was announced. @throws Error if there is no terminal */
+export class NoTerminal extends Error {}
+
+/** Asks the user to confirm what was announced. @throws NoTerminal */
 export async function confirm(): Promise<boolean> {
     if (!stdin.isTTY) {
-        throw new Error(
+        throw new NoTerminal(
             "There is no terminal to ask for confirmation. Nothing was changed. Use --yes to continue without it.",
         );
     }

@@ -2,6 +2,8 @@ import { existsSync } from "node:fs";
 import { normalize, resolve } from "node:path";
 import { commandLine } from "../../config/commandLine";
 import { fullPath } from "../../config/files/readText";
+import { ConfigError } from "../../config/validation/configError";
+import { NoTerminal } from "../confirm";
 import type { Backends } from "../stack/stack";
 import { Backend } from "./backend";
 import { ciSetUp } from "./ci";
@@ -23,11 +25,16 @@ export async function init(
     try {
         return await write(options, backends, user);
     } catch (error) {
-        if (!/nothing was changed/i.test((error as Error).message)) {
+        if (!saysNothingChanged(error)) {
             (error as Error).message += "\nNothing was written.";
         }
         throw error;
     }
+}
+
+function saysNothingChanged(error: unknown): boolean {
+    const saysItself = error instanceof ConfigError || error instanceof NoTerminal;
+    return saysItself || (error instanceof Error && saysNothingChanged(error.cause));
 }
 
 async function write(options: InitOptions, backends: Backends, user: User): Promise<NodeJS.ProcessEnv> {

@@ -147,7 +147,7 @@ export class Survey {
         this.report(new Map([[from.target.host, findings]]));
         const hosts = await this.introduced(adoption).catch((error: Error) => {
             const advice = "If a node has another address, user or port for SSH, name it with --master or --worker.";
-            throw new Error(`${error.message}\n${advice}`);
+            throw new Error(`${error.message}\n${advice}`, { cause: error });
         });
         const { logins, names } = await this.loginsOf({ ...adoption, hosts });
         const masters = hosts.flatMap(({ role, node }, index) => (role === "master" && node ? [index] : []));
