@@ -32,7 +32,10 @@ export async function waitForChangedHosts(run: Run, { recorded }: Changes): Prom
     const { plan, inputs, cluster } = run;
     const { previous } = await run.checked;
     const { hosts, mustWork } = await recorded;
-    const leftOut = new Set([...(await withoutTheirSteps(hosts)), ...pausedWorkers(plan).map(({ name }) => name)]);
+    // A new node must work before the former ones leave, even if its steps are excluded.
+    const successors = leavingNodes(plan, previous).length > 0 ? addedNodes(plan, previous) : [];
+    const skipped = (await withoutTheirSteps(hosts)).filter((name) => !successors.includes(name));
+    const leftOut = new Set([...skipped, ...pausedWorkers(plan).map(({ name }) => name)]);
     const changed = hosts.map(({ name }) => name).filter((name) => !leftOut.has(name));
     const awaited = new Set(mustWork.filter((name) => !leftOut.has(name)));
     if (changed.length + awaited.size === 0) {

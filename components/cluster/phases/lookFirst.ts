@@ -7,7 +7,6 @@ import { resolved } from "../../pulumi/resolved";
 import type { Connection } from "../../ssh/connection";
 import { type Failure, failedAtInWords, mayBeLost } from "../../ssh/failure";
 import { loginTimeout, reachHosts } from "../../ssh/reachHosts";
-import { addedNodes } from "../previousCluster";
 import type { CheckedState, Run } from "../run";
 import { someNames } from "../someNames";
 import type { ChangedHost } from "./changedHosts";
@@ -39,10 +38,8 @@ export function requireReachableHosts(run: Run, { recorded }: Changes): Promise<
                     `If you use --exclude, it needs patterns instead of URNs, and lacks ${patterns}.`,
             );
         }
-        // A new node must work before the former ones leave.
-        const added = addedNodes(run.plan, checked.previous);
         for (const host of silent) {
-            host.isExcluded = !added.includes(host.name);
+            host.isExcluded = true;
         }
     });
 }

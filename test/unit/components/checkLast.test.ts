@@ -24,7 +24,7 @@ describe("the last check of a run", () => {
      */
     function check(
         reports: Record<string, string>,
-        { mustWork = ["w3"], leaving = [] as string[], drained = false, isExcluded = false },
+        { mustWork = ["w3"], leaving = [] as string[], drained = false, isExcluded = false, steps = [] },
     ) {
         const workers = [{ name: "w3", host: "192.0.2.23", hostKey, drained }];
         const plan = planCluster(smallCluster({ workers, network: { cni: "none" } }));
@@ -44,7 +44,7 @@ describe("the last check of a run", () => {
         };
         Object.assign(console, { log() {}, warn() {} }); // where Pulumi writes without an engine
         const login = (host: string) => ({ connection: { host }, elevation: { how: "root" } });
-        const recorded = { hosts: [{ name: "w3", steps: [], isExcluded }], mustWork };
+        const recorded = { hosts: [{ name: "w3", steps, isExcluded }], mustWork };
         const inputs = { access: { login }, runner: { name: "command" } };
         const done = waitForChangedHosts({ plan, inputs, checked: { previous } }, { recorded });
         return done.finally(() => Object.assign(console, { log: original.log, warn: original.warn }));
@@ -64,6 +64,11 @@ describe("the last check of a run", () => {
         check({ w3: joined, m3: joined }, { mustWork: [] }));
 
     it("does not wait for a host that is off, and whose steps are excluded", () => check({}, { isExcluded: true }));
+
+    it("keeps the former nodes if their successor is off, and its step is excluded", async () => {
+        const steps = [{ host: "w3", step: "node", resource: { update: "former" }, update: "new" }];
+        await assert.rejects(check({ m2: joined }, { leaving: ["w1"], steps }), /w3 to .*, so no node was drained/);
+    });
 
     it("keeps the former nodes until the Node of their successor is seen", async () => {
         const replacing = (m2: string) => check({ w3: joined, m2 }, { leaving: ["w1", "w2"] });
