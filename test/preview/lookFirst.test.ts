@@ -75,10 +75,10 @@ for (const runner of ["command", "plugin"] as const) {
             it("goes on if the user excludes each step that would run there, and otherwise names the others", () => {
                 configure({ ...setting, proxy: { http: "http://127.0.0.1:3128" } }, { ssh: { port: closed } });
                 const options = ["--exclude", "**::look-w2-node"];
-                assert.match(upWithoutSteps(...options).output, /cannot reach w2.*lacks '\*\*-w2-host'\./s);
+                assert.match(upWithoutSteps(...options).output, /cannot reach w2.*patterns: '\*\*::look-w2-host'\./s);
 
                 const before = cluster.hosts.stepsOn("127.0.0.21").length;
-                cluster.stack.upOrThrow(...options, "--exclude", "**-w2-host");
+                cluster.stack.upOrThrow(...options, "--exclude", "**::look-w2-host");
                 assert.ok(cluster.hosts.stepsOn("127.0.0.21").slice(before).includes("maintain"));
             });
         }

@@ -28,14 +28,13 @@ export function requireReachableHosts(run: Run, { recorded }: Changes): Promise<
             const lines = silent.map(({ name }) => inWords(name, failures.get(name) as Failure, run, checked));
             await pulumi.log.warn(masked(lines.join("\n")), run.cluster);
         }
-        const remaining = await Promise.all(silent.map((host) => stepsNotExcluded(host, attempt, run)));
-        const needed = silent.filter((_, index) => remaining[index].length > 0).map(({ name }) => name);
-        if (needed.length > 0) {
+        const remaining = await stepsNotExcluded(silent, attempt, run);
+        if (remaining.size > 0) {
             await (isUnfinished ? record.markUnfinished() : record.markComplete());
-            const patterns = someNames(remaining.flat().map((step) => `'**-${step}'`));
+            const patterns = someNames([...remaining.values()].flat().map((step) => `'**::${step}'`));
             throw new pulumi.RunError(
-                `No host was changed, because this run cannot reach ${someNames(needed)}. The warning about that says what to do.\n` +
-                    `If you use --exclude, it needs patterns instead of URNs, and lacks ${patterns}.`,
+                `No host was changed, because this run cannot reach ${someNames([...remaining.keys()])}. The warning about that says what to do.\n` +
+                    `If you meant to skip such a host with Pulumi's option --exclude, whole URNs are not enough. Add these patterns: ${patterns}.`,
             );
         }
         for (const host of silent) {
