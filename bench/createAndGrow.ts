@@ -1,7 +1,9 @@
+import { table } from "../cli/table";
 import type { UserCluster } from "../test/support/lab/userCluster";
 import { newestVersion } from "../toolchain/kubernetes/releases";
 import { initProject, stepsOn, threeMasters, twoWorkers, verify, withLab, withScripts } from "./benchCluster";
-import type { BenchOptions, Picture, Say, Section } from "./section";
+import { ownCost, readyStep } from "./ownCost";
+import type { BenchOptions, Picture, Say, Section, Table } from "./section";
 import { ratio, seconds } from "./statistics";
 import type { Span } from "./stepLog";
 import { type TimelineRun, timeline } from "./timeline";
@@ -15,21 +17,29 @@ interface Round {
     grow: TimelineRun;
 }
 
+type MeasuredSide = Side & { rounds: Round[] };
+
+const changes = ["create", "grow"] as const;
+const changeTitles = { create: "create", grow: "grow 3 → 5" };
+
 /** Creates a cluster with three masters, then grows it to five. Compares `pulumi up` with a handwritten script. */
-export async function createAndGrow(say: Say, { rounds = 3, against }: BenchOptions): Promise<Section> {
-    const sides = sidesOf(against).map((side) => ({ ...side, rounds: [] as Round[] }));
+export async function createAndGrow(say: Say, { rounds = 3, against, script = true }: BenchOptions): Promise<Section> {
+    const sides: MeasuredSide[] = sidesOf(against).map((side) => ({ ...side, rounds: [] }));
     const own = sides[0].rounds;
     const byHand: Round[] = [];
+    const tables = (): Table[] => [...(script ? [timesOf(sides, byHand)] : []), costsOf(sides)];
     for (let round = 1; round <= rounds; round++) {
-        for (const side of sides) {
-            side.rounds.push(await withLab(ownRound, side.commit));
+        for (const { title, commit, rounds: measured } of sides) {
+            const report = (what: keyof Round, run: TimelineRun): void =>
+                say(`round ${round} of ${rounds}, ${title}, ${changeTitles[what]}: ${costInWords(run)}\n`);
+            measured.push(await withLab((cluster) => ownRound(cluster, report), commit));
         }
-        byHand.push(await withLab((cluster) => roundByHand(cluster)));
-        say(
-            `round ${round} of ${rounds}: ${rowsOf(sides, byHand)
-                .map((row) => row.join(", "))
-                .join("; ")}`,
-        );
+        if (script) {
+            byHand.push(await withLab((cluster) => roundByHand(cluster)));
+        }
+        for (const { titles, rows } of round < rounds ? tables() : []) {
+            say(`after round ${round} of ${rounds}:\n${table(titles, rows)}\n`);
+        }
     }
     return {
         title: "Create and grow",
@@ -40,9 +50,10 @@ export async function createAndGrow(say: Say, { rounds = 3, against }: BenchOpti
                 "the hosts' disks. The script is the best one that we could write " +
                 "([bench/by-hand](../bench/by-hand)). It uses the same bundle and checksums, runs in parallel what " +
                 "can run in parallel, and has one shared SSH connection to each host. Unlike `init`, it sets up no encryption, audit log, snapshots or health check. Only `pulumi up` also [checks the hosts](concepts.md#what-a-run-does) at the end.",
+            "Our own cost is the time in which no step runs on any host, or only steps that the script lacks.",
         ],
-        tables: [{ titles: ["", "version", "pulumi up", "script", "ratio"], rows: rowsOf(sides, byHand) }],
-        pictures: [picture("create", own, byHand), picture("grow", own, byHand)],
+        tables: tables(),
+        pictures: script ? changes.map((what) => picture(what, own, byHand)) : [],
         limits: [
             "The pictures show the last round: which step ran on which host at what time, from the hosts' step " +
                 "logs (`/var/log/kubeadm-ha`). The lab's hosts share the cores of the machine. So parallel work on " +
@@ -51,19 +62,35 @@ export async function createAndGrow(say: Say, { rounds = 3, against }: BenchOpti
     };
 }
 
-function rowsOf(sides: (Side & { rounds: Round[] })[], byHand: Round[]): string[][] {
-    return (["create", "grow"] as const).flatMap((what) =>
+const timeOf = ({ begin, end }: TimelineRun): number => end - begin;
+
+function timesOf(sides: MeasuredSide[], byHand: Round[]): Table {
+    const rows = changes.flatMap((what) =>
         sides.map(({ title, rounds }) => {
-            const [one, other] = [rounds, byHand].map((all) => all.map((round) => round[what].end - round[what].begin));
-            return [
-                what === "create" ? "create" : "grow 3 → 5",
-                title,
-                seconds(one),
-                seconds(other),
-                ratio(one, other),
-            ];
+            const [one, other] = [rounds, byHand].map((all) => all.map((round) => timeOf(round[what])));
+            return [changeTitles[what], title, seconds(one), seconds(other), ratio(one, other)];
         }),
     );
+    return { titles: ["", "version", "pulumi up", "script", "ratio"], rows };
+}
+
+function costsOf(sides: MeasuredSide[]): Table {
+    const rows = changes.flatMap((what) =>
+        sides.map(({ title, rounds }) => {
+            const runs = rounds.map((round) => round[what]);
+            const parts = (["gaps", "extraSteps", "sum"] as const).map((part) => runs.map((run) => ownCost(run)[part]));
+            return [changeTitles[what], title, ...[...parts, runs.map(timeOf)].map(seconds)];
+        }),
+    );
+    return { titles: ["", "version", "no step", "only extra steps", "own cost", "whole run"], rows };
+}
+
+/** The figures of one run, and a line for each gap and extra step. */
+function costInWords(run: TimelineRun): string {
+    const { gaps, extraSteps, sum, delays } = ownCost(run);
+    const parts = `${seconds([gaps])} without a step, ${seconds([extraSteps])} with only extra steps`;
+    const rows = delays.map(({ at, milliseconds, words }) => [seconds([at]), seconds([milliseconds]), words]);
+    return `own cost ${seconds([sum])} of ${seconds([timeOf(run)])} (${parts})\n${table(["at", "for", "what"], rows)}`;
 }
 
 function picture(what: "create" | "grow", own: Round[], byHand: Round[]): Picture {
@@ -75,23 +102,25 @@ function picture(what: "create" | "grow", own: Round[], byHand: Round[]): Pictur
     };
 }
 
-async function ownRound(cluster: UserCluster): Promise<Round> {
+/** @param report gets each run as soon as it has ended */
+async function ownRound(cluster: UserCluster, report: (what: keyof Round, run: TimelineRun) => void): Promise<Round> {
     const hosts = ["lb", ...fiveMasters, ...twoWorkers];
     let kubeconfig: string | undefined;
-    const change = async (title: string, masters: string[]) => {
+    const change = async (what: keyof Round, masters: string[]) => {
         const begin = Date.now();
         cluster.stack.upOrThrow();
         const done = Date.now();
         kubeconfig ??= cluster.kubeconfigFile();
         await verify(cluster, kubeconfig, masters);
-        const run = runOf(title, begin, done, []); // reading the logs does not count
+        const run = runOf("pulumi up", begin, done, []); // reading the logs does not count
         run.spans.unshift(...(await Promise.all(hosts.map((host) => stepsOn(cluster, host, begin)))).flat());
+        report(what, run);
         return run;
     };
     await initProject(cluster);
-    const create = await change("pulumi up", threeMasters);
+    const create = await change("create", threeMasters);
     await cluster.add("m4", "m5");
-    return { create, grow: await change("pulumi up", fiveMasters) };
+    return { create, grow: await change("grow", fiveMasters) };
 }
 
 function roundByHand(cluster: UserCluster): Promise<Round> {
@@ -112,5 +141,5 @@ function roundByHand(cluster: UserCluster): Promise<Round> {
 /** Adds the wait until all nodes are Ready, which both sides need. */
 function runOf(title: string, begin: number, done: number, spans: Span[]): TimelineRun {
     const end = Date.now();
-    return { title, begin, end, spans: [...spans, { host: "nodes", step: "Ready", begin: done, end }] };
+    return { title, begin, end, spans: [...spans, { host: "nodes", step: readyStep, begin: done, end }] };
 }

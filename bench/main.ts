@@ -51,6 +51,7 @@ const program = new Command("npm run bench --")
     .option("--rounds <number>", "how often each side is measured", Number)
     .option("--sizes <n,n…>", "numbers of workers", (sizes) => sizes.split(",").map(Number))
     .option("--against <commit>", "create and growth also measure the package of this commit")
+    .option("--no-script", "create leaves out the shell script; results are only printed")
     .option("--note <text>", "sets the note at the top of the page; an empty one removes it")
     .addOption(new Option("--page", "only writes the page from earlier results").conflicts(["rounds", "sizes"]))
     .addHelpText(
@@ -85,7 +86,9 @@ async function runBench({ name, run }: Bench, options: BenchOptions): Promise<vo
     console.log(`\n== ${name}`);
     const started = Date.now();
     const section = await run(console.log, options);
-    keep(name, section);
+    if (options.script) {
+        keep(name, section);
+    }
     console.log(`== ${name}: ${inWords((Date.now() - started) / 1000)}\n`);
     for (const { titles, rows } of section.tables) {
         console.log(`${table(titles, rows)}\n`);

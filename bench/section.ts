@@ -39,6 +39,8 @@ export interface BenchOptions {
     sizes?: number[];
     /** A commit whose package is measured in the same rounds. Default: none. */
     against?: string;
+    /** Whether `create` also measures the handwritten script. Default: yes. */
+    script?: boolean;
 }
 
 /** A benchmark, by the name that `npm run bench -- NAME` takes. */
