@@ -56,7 +56,7 @@ import { patchHosts } from "./phases/maintenanceRound";
 import { afterAllMasters, joinMasters, stageMasters, updateMasters } from "./phases/masters";
 import { asWorker, keepPausedWorkers, type PausedWorker } from "./phases/pausedWorkers";
 import { drainLeavingNodes } from "./phases/removal";
-import { Rollback, recordRollbacks } from "./phases/rollback";
+import { adviseAfterRollback, Rollback, recordRollbacks } from "./phases/rollback";
 import { createSharedResources, type SharedResources } from "./phases/sharedResources";
 import { snapshotOnNewMaster } from "./phases/snapshot";
 import { changeTaints } from "./phases/taints";
@@ -151,7 +151,7 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     recovery?.record(cluster, allAbove());
     guardDeletion(onMasterAfter([...allAbove(), ...paused]), shared.wholeCluster, child);
 
-    tasks.afterSteps(clearDrains, allowTrafficToNewMasters, waitForChangedHosts);
+    tasks.afterSteps(clearDrains, allowTrafficToNewMasters, waitForChangedHosts, adviseAfterRollback);
     tasks.beforeDeletes(checkLocalVolumes, drainLeavingNodes, snapshotOnNewMaster);
     // Then Pulumi deletes the steps of the hosts that leave, in the opposite order: so a node leaves before its load balancer.
 

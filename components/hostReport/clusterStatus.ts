@@ -28,7 +28,7 @@ export interface ClusterStatus {
     virtualIp?: string;
     /** The earliest expiry of a CA certificate: RFC 3339. */
     casEnd?: string;
-    /** Time of the newest snapshot of etcd: RFC 3339. */
+    /** Time of the newest snapshot of etcd with the present minor version of Kubernetes: RFC 3339. */
     lastSnapshot?: string;
     /** Undefined if no API server answers. "unread": one lists the Nodes, but not the workloads. */
     podNetwork?: PodNetwork | "unread";

@@ -125,7 +125,8 @@ report_losses() {
     die "Kubernetes $older would lose what users have written: $some" \
       "delete these objects, remove these fields, or accept their loss by adding to upgrade.acceptLoss: [$(head -n 100 "$test_folder/refused" | sed 's/.*/"&"/' | paste -sd ,)]. Then run 'pulumi up' again. $or_stay"
   fi
-  say "has compared $(cat "$test_folder"/present/* | wc -l) objects with Kubernetes $older. Objects and fields that it loses: $(wc -l <"$test_folder/of-users") in upgrade.acceptLoss, and $(grep -c '^other ' "$test_folder/lost" || true) that are status or that Kubernetes has written"
+  sed -n 's/^other /is lost, but no user has written it: /p' "$test_folder/lost" >>"$STEP_LOG"
+  say "has compared $(cat "$test_folder"/present/* | wc -l) objects with Kubernetes $older. Objects and fields that it loses: $(wc -l <"$test_folder/of-users") in upgrade.acceptLoss, and $(grep -c '^other ' "$test_folder/lost" || true) that are status or that Kubernetes has written. Those need no action, and $STEP_LOG names them"
 }
 
 receive_files

@@ -27,7 +27,7 @@ get_newest_snapshot() {
   fi
   name=$(newest_first '[0-9]*' | head -n 1)
   name=$(basename "${name%.db}")
-  [ -n "$name" ] || die "this host has no snapshot" "take one with 'npx kubeadm-ha snapshot'"
+  [ -n "$name" ] || die "there is no regular snapshot yet, and those from before a change are not tested" "take one with 'npx kubeadm-ha snapshot'"
   (umask 077 && mkdir -p "$test_folder")
   cp "$snapshots/$name".{db,conf} "$test_folder"
 }

@@ -63,8 +63,8 @@ describe("a rollback, with the engine", function () {
         const { status, output } = up("--continue-on-error");
         cluster.hosts.thaw();
         assert.notEqual(status, 0);
-        assert.match(output, /The rollback stops before the next node changes\. m1: .*would lose something/);
-        assert.doesNotMatch(output, /goes on|unhandled/);
+        assert.match(output, /The rollback has stopped on m1:\s+.*would lose something/);
+        assert.doesNotMatch(output, /goes on|unhandled|is back on/);
     });
 
     it("changes no master if the user's command fails after the last worker", () => {
@@ -80,6 +80,7 @@ describe("a rollback, with the engine", function () {
         const { status, output, steps } = up();
         assert.equal(status, 0, output);
         assert.deepEqual(steps, [...beginning, "m1 maintain"]);
+        assert.match(output, /The cluster is back on Kubernetes 1\.36\.3\. Remove upgrade\.rollBackFrom/);
         assert.deepEqual(cluster.stack.plan(), []);
     });
 
@@ -99,7 +100,7 @@ describe("a rollback, with the engine", function () {
         // The state then has no trace of a node's step, as after a killed engine.
         cluster.hosts.runWith("cat >/dev/null; case $SSH_ORIGINAL_COMMAND in *begin-rollback*) exit 1 ;; esac");
         configure("1.36.3", { rollBackFrom: "1.37.2" });
-        assert.match(up().output, /The rollback stops/);
+        assert.match(up().output, /The rollback has stopped/);
         cluster.hosts.thaw();
 
         configure("1.37.2");

@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { commandLine } from "../../../config/commandLine";
 import { rollBackFrom } from "../../../config/upgradePolicy";
 import { type DeliveredFile, listFile } from "../../hostFiles/delivery";
 import type { ClusterContext } from "../../nodes/clusterContext";
@@ -8,7 +9,7 @@ import { AnyMaster } from "../../ssh/anyMaster";
 import { rollbackAttempts, usedSettings } from "../checks/rollback";
 import type { PreviousCluster } from "../previousCluster";
 import type { Run } from "../run";
-import { beginsRollback } from "../versionSkew";
+import { beginsRollback, masterVersions } from "../versionSkew";
 import type { Changes } from "./changes";
 import { requireEngine } from "./removal";
 
@@ -113,10 +114,20 @@ export class Rollback {
         await new AnyMaster([master], run.inputs.access)
             .runOnce(await run.scriptCommand(script, files), (line) => void pulumi.log.info(line, run.cluster))
             .catch(({ message }: Error) => {
-                throw new pulumi.RunError(
-                    `The rollback stops before the next node changes. ${master}: ${message.trim()}`,
-                );
+                throw new pulumi.RunError(`The rollback has stopped on ${master}:\n${message.trim()}`);
             });
+    }
+}
+
+/** Says what is left to do, at the end of the run that takes the last master back. */
+export async function adviseAfterRollback({ plan, checked, cluster }: Run): Promise<void> {
+    const from = rollBackFrom(plan);
+    if (from && masterVersions(plan, (await checked).previous).includes(from)) {
+        await pulumi.log.info(
+            `The cluster is back on Kubernetes ${plan.kubernetesVersion}. Remove upgrade.rollBackFrom and upgrade.acceptLoss, ` +
+                `run 'pulumi up', and take a snapshot with '${commandLine("snapshot")}'.`,
+            cluster,
+        );
     }
 }
 

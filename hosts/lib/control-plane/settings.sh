@@ -139,7 +139,7 @@ keep_newer_etcd() {
   local present wanted
   present=$(etcd_version_in "$manifests/etcd.yaml") wanted=$(etcd_version_in "$wanted_manifests/etcd.yaml")
   is_way_back "$present" "$wanted" || return 0
-  say "its etcd stays at $present, which is newer than $wanted"
+  say "keeps etcd $present, which is newer than kubeadm's $wanted"
   use_etcd "$(image_in "$manifests/etcd.yaml" | sed -n 's/.*\/etcd://p')"
 }
 

@@ -58,6 +58,16 @@ describe("status of regular snapshots, every 6 hours", () => {
         assert.deepEqual(findings({ snapshot: 50 }, "SNAPSHOTS_KEPT=0"), []);
     });
 
+    it("shows no snapshot of another minor version as the last one, because it cannot be restored", () => {
+        host.write("var/lib/kubeadm-ha/snapshots/one.conf", "taken=2027-01-04T05:52:00Z\nkubernetes=1.37.2\n");
+        const lastWith = (version: string) => {
+            const input = `ROLE=etcd; timeout() { false; }; curl() { false; }; kubelet() { echo Kubernetes v${version}; }`;
+            const { stdout } = host.run([], "bash scripts/status/status.sh < <(cat)", { input });
+            return /^fact\tsnapshot\t(.+)$/m.exec(stdout)?.[1];
+        };
+        assert.deepEqual(["1.37.1", "1.36.3"].map(lastWith), ["2027-01-04T05:52:00Z", undefined]);
+    });
+
     it("names a stopped timer and a failed run", () => {
         assert.deepEqual(findings({ snapshot: 1 }, "active=inactive last_run=exit-code"), [
             "kubeadm-ha-snapshot.timer does not run",
