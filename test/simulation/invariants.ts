@@ -48,7 +48,8 @@ export class RunCheck {
     /** @param isUsersDoing then what is broken now is no fault, until it has worked again */
     atEachMoment(objects: Objects, { isUsersDoing = false } = {}) {
         const { cluster, file } = this;
-        // `drained: true` does not wait for workloads.
+        // `drained: true` and runs with --target do not wait for workloads (docs/operations/applications.md).
+        const isTargeted = this.flags.includes("--target");
         const isDraining = file.workers.some(
             ({ name, drained }) =>
                 drained && nodeIn(objects, name)?.spec.unschedulable && !cluster.machineOf(name)?.disk.isDrained,
@@ -66,13 +67,13 @@ export class RunCheck {
                     cluster.machineOf(name)?.isRestarting ||
                     this.takenOut.has(name)),
         );
-        // No upgrade can keep the quorum of two members (docs/tested.md, "Known limits").
-        const upgradesOneOfTwo =
+        // No upgrade or reboot can keep the quorum of two members (docs/tested.md, "Known limits").
+        const restartsOneOfTwo =
             cluster.members.length === 2 &&
             cluster.runningMembers().length === 1 &&
-            cluster.members.some(
-                (name) => cluster.machineOf(name)?.isRestarting && cluster.machineOf(name).disk.upgrade,
-            );
+            cluster.members
+                .map((name) => cluster.machineOf(name))
+                .some((machine) => machine?.isRestarting && (machine.disk.upgrade || machine.disk.turn));
         const running = (hosts, version) =>
             inUse(hosts).filter(
                 ({ name }) => nodeIn(objects, name) && cluster.machineOf(name)?.disk.version === version,
@@ -83,12 +84,12 @@ export class RunCheck {
         const newer = isMasterBack ? running(file.workers, rollBackFrom) : [];
         const broken = [
             newer.length > 0 && `a kubelet is newer than an API server: ${sorted(newer.map(({ name }) => name))}`,
-            !cluster.hasQuorum() && !upgradesOneOfTwo && "etcd has lost its quorum",
+            !cluster.hasQuorum() && !restartsOneOfTwo && "etcd has lost its quorum",
             cluster.hasQuorum() && !cluster.serves() && "the endpoint leads to no API server",
             out.length > 1 && `more workers are out than maxUnavailable: ${sorted(out.map(({ name }) => name))}`,
             !objects.pods.some(isReady) && noReplica,
         ].filter(Boolean);
-        const excused = isUsersDoing ? broken : [...this.broken, isDraining && noReplica];
+        const excused = isUsersDoing ? broken : [...this.broken, (isDraining || isTargeted) && noReplica];
         this.add(...broken.filter((one) => !excused.includes(one)));
         this.broken = broken;
         for (const { name, host } of hostsOf(file)) {
