@@ -11,7 +11,7 @@ const program =
 
 describe("commands that users paste into zsh", () => {
     it("work in the blocks of all pages", () => {
-        assertPastable(tracked("*.md"), inBlocks, 150);
+        assertPastable(tracked("*.md"), inBlocks, 120);
     });
 
     it("work in the text of all pages", () => {
