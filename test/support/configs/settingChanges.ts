@@ -186,6 +186,7 @@ function clusterChanges(): [string, SettingChange][] {
                 ...below("drain", { timeoutSeconds: 60, onTimeout: "delete" }),
                 ...below("drain", { workloadTimeoutSeconds: 60, onWorkloadTimeout: "fail" }),
                 ...below("upgrade", { before: "true", after: "true" }),
+                ...below("upgrade", { rollBackFrom: "1.38.0", acceptLoss: ["configmaps/default/one"] }),
                 ...below("certificates", { renewBeforeDays: 40, warnBeforeDays: 50_000 }),
                 ...below("pki", { generation: 2, rotate: "trust", administrator: 2 }),
                 ...below("snapshots", { intervalHours: 1, keep: 1 }),

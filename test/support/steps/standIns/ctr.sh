@@ -1,7 +1,8 @@
 run_container() {
   while [[ $1 != registry.k8s.io/* ]]; do shift; done
   case ${*:3} in
-    *' --only-new '*--version) echo 'Error: unknown flag: --only-new' >&2 && exit 1 ;; # as kube-scheduler 1.36.3 answers
+    # As kube-scheduler 1.36.3 answers.
+    *' --only-new '*--version) echo 'Error: unknown flag: --only-new' >&2 && exit 1 ;;
     *' --version') ;; # the component accepts its arguments
     'etcd '*--force-new-cluster)
       . "$SANDBOX/standIns/node.sh"
