@@ -39,7 +39,7 @@ import {
     runningVersion,
     watchCertificates,
 } from "./clusterOutputs";
-import { encryptAgain } from "./encryptionRollout";
+import { encryptAgain, joinsBeforeEncryption } from "./encryptionRollout";
 import { FirstMaster } from "./firstMaster";
 import { knownAddresses, type LateClusterArgs } from "./lateAddresses";
 import { installAddons } from "./phases/addons";
@@ -117,7 +117,7 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     const joined = joinMasters(masters, [initialized, ...forgotten, ...updated.all]);
     etcd?.publishEndpoints(masters, joined);
     configureSnapshotStore(run, etcd, joined);
-    encryptAgain(onMasterAfter([...joined.all, ...updated.all]), child);
+    encryptAgain(onMasterAfter([...joinsBeforeEncryption(run, joined.all, joined.on(on)), ...updated.all]), child);
 
     // Workers are prepared from the start, unless they have a new disk. Update the running ones in batches, while new ones join.
     const workers = prepareWorkers(shared, { forNewDisks: onMasterAfter([granted]) }, child);

@@ -1,5 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { ClusterStepArgs } from "../nodes/clusterContext";
+import type { HostStep } from "../ssh/hostStep";
+import type { LastState, Run } from "./run";
 
 /**
  * Encrypts all data again with the present key, after all API servers can read with it. Without it, a rotation could
@@ -12,4 +14,19 @@ export function encryptAgain({ plan, pki, on, after }: ClusterStepArgs, opts: pu
         const inputs = { args: [phase, ...resources], files: pki.administratorFiles };
         on.host.register("encryption", inputs, { ...opts, dependsOn: after });
     }
+}
+
+/**
+ * The joins that `encryptAgain` waits for. In the very first run of a new cluster, every API server starts with the same keys. So
+ * the step runs beside the joins of the other masters.
+ * @param own the join of the master that runs the step
+ */
+export function joinsBeforeEncryption(run: Run, joins: HostStep[], own: HostStep): Promise<HostStep>[] {
+    const isAdopted = run.plan.adopted || run.plan.masters.some(({ adopt }) => adopt);
+    return joins.map((join) => run.afterChecks((last) => (isFirstRun(last) && !isAdopted ? own : join)));
+}
+
+/** An interrupted run may have left other keys on a master, but only after the state has got the step that prepares it. */
+function isFirstRun({ isRead, previous }: LastState): boolean {
+    return isRead && !previous.hasRun && previous.steps.length === 0;
 }
