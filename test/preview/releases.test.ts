@@ -20,6 +20,7 @@ const stepsOnWorker: Record<string, string[]> = {
     "0.3.0": ["maintain", "prepare"],
     "0.4.0": ["maintain", "prepare"],
     "0.5.0": ["prepare"],
+    "0.6.0": [],
 };
 
 for (const version of releases) {
