@@ -216,7 +216,7 @@ function failure(piece: Piece, log: string, why: string): Error {
     return new Error(
         `${piece.name} ${piece.version} could not be made.\n  ${why}\n` +
             `  The full output is in ${log}\n` +
-            `  To continue where this stopped, fix the cause, then run: npm run toolchain -- ${piece.name}`,
+            `  To continue where this stopped, fix the cause, then run: npm run toolchain -- ${piece.name}@${piece.version}`,
     );
 }
 

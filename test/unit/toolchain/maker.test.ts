@@ -35,7 +35,7 @@ describe("building an artifact", () => {
         await assert.rejects(make(piece), (error: Error) => {
             assert.match(error.message, /greeting 1\.0\.0 could not be made/);
             assert.match(error.message, /on this machine: too old\n.*official download: no network/);
-            assert.match(error.message, /npm run toolchain -- greeting/);
+            assert.match(error.message, /npm run toolchain -- greeting@1\.0\.0/);
             return true;
         });
         assert.equal(existsSync(piecePlaces(piece, [piece]).finished), false);
