@@ -78,7 +78,7 @@ describeChange("maintain: rollback of a worker", {
 describeChange("maintain: rollback of the first master", {
     given: withWorkerBack,
     steps: back("m1", "maintain"),
-    always: [/systemctl stop kubelet/],
+    always: [/systemctl stop kubelet/, /put_in_place\|find "\$2/],
     check(cluster) {
         assertConsistsOf(cluster, masters, nodes);
         assertRuns(cluster, "m1", versions.old);

@@ -195,8 +195,8 @@ upgrade_worker() {
 # Each attempt of kubeadm to upgrade a master leaves the previous manifests.
 remove_kubeadm_backups() { rm -rf /etc/kubernetes/tmp/kubeadm-*; }
 
-# Prints the path of the new kubeadm, which may be installed already.
-new_kubeadm() { if [ -x "$staged/bin/kubeadm" ]; then echo "$staged/bin/kubeadm"; else command -v kubeadm; fi; }
+# Prints the path of the new kubeadm. It is staged, installed, or between the two if put_in_place was interrupted.
+new_kubeadm() { PATH=$staged/bin:/usr/local/bin/.new:$PATH type -P kubeadm; }
 
 # kubeadm_upgrade apply|node [OPTION…]: runs the new kubeadm.
 kubeadm_upgrade() {
