@@ -58,11 +58,14 @@ describe("application ports, with a real nginx", () => {
         return [...new Set(answers)].sort().join(" ");
     }
 
+    /** Waits for two matches in a row: after a reload, nginx's former workers accept connections for another 100 ms. */
     async function eventually(read: () => unknown, wanted: unknown): Promise<void> {
-        for (let tries = 0; tries < 100 && (await read()) !== wanted; tries++) {
+        let values = [undefined, await read()];
+        for (let tries = 0; tries < 100 && values.some((value) => value !== wanted); tries++) {
             await sleep(200);
+            values = [values[1], await read()];
         }
-        assert.equal(await read(), wanted);
+        assert.deepEqual(values, [wanted, wanted]);
     }
 
     const firstChoice = () =>
@@ -202,7 +205,7 @@ describe("application ports, with a real nginx", () => {
         await startNode("w5");
         await eventually(reached, "w5");
         nodes.get("w1").close();
-        await eventually(() => /w1/.test(host.read("run/kubeadm-ha-forward/running.conf")), false);
+        await eventually(() => /# w1/.test(host.read("run/kubeadm-ha-forward/running.conf")), false);
     });
 
     it("send the client's address if asked, and close the connections of a port without backends", async () => {
