@@ -99,7 +99,7 @@ export const scenarios: Record<string, string> = {
         "`init --from` for clusters with the endpoints, networks and names of three tutorials, and an upgrade after an edit by hand",
     pools: "Two [pools](operations/pools.md) with their own `maxPods`, runtimes and taints, a change, a rollback and a copy among the manifests, with the API servers on port 6444",
     updateWithPlugin: "Update a cluster with `runner: plugin` and an application from the last release",
-    updateThreeMasters: "The same with `runner: command` and three masters",
+    updateThreeMasters: "The same with `runner: command`, three masters and a paused worker",
     realAddons: "metrics-server, cert-manager and Prometheus, as the docs describe them",
     hosts: "Hosts with different networks, shells and SSH settings, a proxy, and Debian 13. A worker with remains of k3s and an expired certificate joins, and is upgraded and repaired",
     virtualMachine:

@@ -4,16 +4,21 @@ import type { UserCluster } from "./userCluster";
 
 export const lastRelease = "a673ec1a";
 
-/** Updates kubeadm-ha to the present code. No request may fail, and the Nodes and all containers must stay. */
-export async function updateUnderClients(cluster: UserCluster): Promise<void> {
+/** Updates kubeadm-ha to the present code. */
+export function updateUnderClients(cluster: UserCluster): Promise<void> {
+    usePackage(cluster.stack.folder);
+    return restartsNothing(cluster, () => assert.match(cluster.up(), /No host joins or leaves/));
+}
+
+/** No request may fail during the change, and the Nodes and all containers must stay. */
+export async function restartsNothing(cluster: UserCluster, change: () => unknown): Promise<void> {
     const nodes = () => cluster.kubectl("get", "nodes", "--output=jsonpath={.items[*].metadata.uid}");
     const ids = "--output=jsonpath={.items[*].status.containerStatuses[0].containerID}";
     const system = () => cluster.kubectl("get", "pods", "--namespace=kube-system", ids);
     // A container that starts only now would look like a restart.
     cluster.kubectl("rollout", "status", "deployment/coredns", "--namespace=kube-system", "--timeout=120s");
     const before = [nodes(), system(), cluster.application.containers()];
-    usePackage(cluster.stack.folder);
-    await cluster.underClients(() => assert.match(cluster.up(), /No host joins or leaves/));
+    await cluster.underClients(change);
     assert.deepEqual([nodes(), system(), cluster.application.containers()], before);
     await cluster.isSettled();
 }
