@@ -79,10 +79,10 @@ function costsOf(sides: MeasuredSide[]): Table {
         sides.map(({ title, rounds }) => {
             const runs = rounds.map((round) => round[what]);
             const parts = (["gaps", "extraSteps", "sum"] as const).map((part) => runs.map((run) => ownCost(run)[part]));
-            return [changeTitles[what], title, ...[...parts, runs.map(timeOf)].map(seconds)];
+            return [changeTitles[what], title, ...parts.map(seconds)];
         }),
     );
-    return { titles: ["", "version", "no step", "only extra steps", "own cost", "whole run"], rows };
+    return { titles: ["", "version", "no step", "only extra steps", "own cost"], rows };
 }
 
 /** The figures of one run, and a line for each gap and extra step. */
