@@ -22,8 +22,7 @@ export function encryptAgain({ plan, pki, on, after }: ClusterStepArgs, opts: pu
  * @param own the join of the master that runs the step
  */
 export function joinsBeforeEncryption(run: Run, joins: HostStep[], own: HostStep): Promise<HostStep>[] {
-    const isAdopted = run.plan.adopted || run.plan.masters.some(({ adopt }) => adopt);
-    return joins.map((join) => run.afterChecks((last) => (isFirstRun(last) && !isAdopted ? own : join)));
+    return joins.map((join) => run.afterChecks((last) => (isFirstRun(last) && !run.plan.adopted ? own : join)));
 }
 
 /** An interrupted run may have left other keys on a master, but only after the state has got the step that prepares it. */
