@@ -35,14 +35,23 @@ keep_snapshot() {
   etcdctl snapshot save "$taken" >>"$STEP_LOG" 2>&1 || die "etcd could not save a snapshot"
   state=$(in_member "$(snapshot_program)" snapshot status "$taken" --write-out json 2>>"$STEP_LOG") || die "the new snapshot of etcd is damaged" "if 'dmesg' on this host shows errors of its disk, replace the host (docs/operations/scaling.md); else run the same command again"
   keys+=" $(encryption_keys)" || exit 1 # they may have changed meanwhile
-  describe_snapshot "$taken" "$state" "$keys" >"$snapshots/$1.conf"
-  # etcd's data may be on a different disk, so the snapshot is copied. The copy gets its final name only when it is
-  # complete.
-  keep_copy "$taken" "$snapshots/$1.db"
+  describe_snapshot "$taken" "$state" "$keys" >"$snapshots/$1.conf.tmp"
+  # etcd's data may be on a different disk, so the snapshot is copied.
+  install -m 0600 "$taken" "$snapshots/$1.db.tmp" \
+    || die "the snapshot of etcd could not be copied to $snapshots" "look for a full disk with 'df', and for its errors with 'dmesg'; then run the same command again"
   rm -f "$taken"
+  put_snapshot "$snapshots/$1"
   remove_older "$kept_snapshots" 'before-*'
   remove_older "$kept_snapshots" 'replaced-*'
   remove_older "$([ "${SNAPSHOTS_KEPT:-0}" = 0 ] && echo "$kept_snapshots" || echo "$SNAPSHOTS_KEPT")" '[0-9]*'
+}
+
+# put_snapshot PATH: without ".db". Gives both files their final names. A restore needs the checksum in the description,
+# so that is on the disk first, and never beside an earlier snapshot of the same name.
+put_snapshot() {
+  rm -f "$1.db"
+  put_marker "$1.conf"
+  put_marker "$1.db"
 }
 
 # Prints the program in etcd's image that checks and restores snapshots. The images that Kubernetes built itself, up to
