@@ -22,6 +22,22 @@ export const openFaults: OpenFault[] = [
         story: [{ edits: ["removes m3", "replaces lb1 with lb4"] }, repeated],
         pattern: /^m\d leaves while a removed load balancer forwards to it/,
     },
+    {
+        // A worker reads kubelet's settings from the ConfigMap that the masters write. Its step counts as done all the same.
+        title: "a worker keeps its former kubelet settings if --target reaches it before the masters",
+        story: [{ edits: ["sets maxPods"], flags: ["--target", "**w2**"] }, repeated],
+        pattern: /^the run ends with 0, but maxPods of w2 is .*\n.*sets maxPods.*--target/,
+    },
+    {
+        // The step `forget` runs once, and a failed run does not delete it. The last run warns of the Node.
+        title: "a host is not removed if it is marked as lost again after a failed run without the mark",
+        story: [
+            { edits: ["loses w1"], trouble: "Ctrl-C", at: "m1: forget has ended" },
+            { ...takenBack, trouble: "a step fails", at: "lb2: departures has ended", ...goesOn },
+            takenBack,
+        ],
+        pattern: /^the run ends with 0, but the list of Nodes is .*\n.*loses w1.*(\n.*takes that back.*){2}/,
+    },
 ];
 
 /** Stories that must not fail again, by their fault. */
