@@ -152,6 +152,13 @@ const advice: [RegExp, (...found: string[]) => Advice][] = [
         /(\w+): a paused worker cannot miss a new instance/,
         (name) => ({ words: `ends the pause of ${name}`, edit: set([name], () => ({ paused: undefined })) }),
     ],
+    [
+        /Kubernetes (\S+) cannot be rolled back.*\n.*Do that in a run of its own/,
+        (version) => ({
+            words: "postpones the rollback",
+            edit: ({ upgrade: _, ...file }) => ({ ...file, kubernetesVersion: version }),
+        }),
+    ],
     [/pulumi up --replace '(\*\*::\S+)'/, (urn) => ({ words: "repeats the run", flags: ["--replace", urn] })],
 ];
 
