@@ -74,6 +74,10 @@ export class Worker extends ClusterNode {
     /** Registers a step if the machine has had a new disk. @param register gets the number of that disk */
     private onNewDisk(register: (disk: number) => HostStep): pulumi.Output<HostStep | undefined> | undefined {
         const machine = this.args.machines?.get(this.config.name);
-        return machine?.rebuilds.apply((disks) => (disks > 0 ? register(disks) : undefined));
+        const registered = machine?.rebuilds.apply((disks) => (disks > 0 ? register(disks) : undefined));
+        if (registered) {
+            this.args.planned?.expect(registered);
+        }
+        return registered;
     }
 }

@@ -42,6 +42,7 @@ export interface DueStep extends Omit<PlannedStep, "args">, Pick<StepArgs, "conn
 /** Collects the steps of a run, and holds the first one of each host back. */
 export class PlannedSteps {
     private readonly all: PlannedStep[] = [];
+    private readonly late: pulumi.Input<unknown>[] = [];
     /** Lets the steps begin after this work. If it fails, none does. */
     beginAfter!: (work: Promise<unknown>) => void;
     readonly mayBegin = new Promise<unknown>((resolve) => {
@@ -56,12 +57,18 @@ export class PlannedSteps {
         this.all.push(step);
     }
 
+    /** Makes `due` wait for work that may add steps once the state is known. */
+    expect(registered: pulumi.Input<unknown>): void {
+        this.late.push(registered);
+    }
+
     /**
      * Compares the steps with the state, as their runners do. The engine does not tell a program its plan, so this knows nothing of
      * `--target` and `--replace`.
      * @param saved by the names of the resources, without that of the cluster
      */
     async due(saved: Map<string, SavedStep>): Promise<DueStep[]> {
+        await Promise.all(this.late.map(resolved));
         const names = new Map(this.all.map(({ resource, name }) => [resource, name]));
         const reportOf = (step: HostStep): string =>
             String(revealed(saved.get(names.get(step) ?? "")?.outputs.stdout) ?? "");

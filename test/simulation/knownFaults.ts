@@ -38,12 +38,6 @@ export const openFaults: OpenFault[] = [
         ],
         pattern: /^the run ends with 0, but the list of Nodes is .*\n.*loses w1.*(\n.*takes that back.*){2}/,
     },
-    {
-        // `forget-former` is registered after the run has listed the hosts that it logs in to first.
-        title: "a run with a new disk for a worker begins although the master that must remove its Node is off",
-        story: [{ edits: ["gives w1 a new instance"], trouble: "the host goes off", at: "m1: before the run" }],
-        pattern: /^the run needs a host that is off, but begins\n.*gives w1 a new instance.*m1: before the run/,
-    },
 ];
 
 /** Stories that must not fail again, by their fault. */
@@ -126,5 +120,8 @@ export const mendedFaults: Record<string, Story> = {
     "a taint is never set after a run with --target": [
         { edits: ["taints w2"], flags: ["--target", "**-w2-host**"] },
         repeated,
+    ],
+    "a run with a new disk for a worker begins although the master that must remove its Node is off": [
+        { edits: ["gives w1 a new instance"], trouble: "the host goes off", at: "m1: before the run" },
     ],
 };
