@@ -104,8 +104,8 @@ export class ExternalEtcd extends pulumi.ComponentResource {
     }
 
     private removeLostMembers(by: EtcdMember, initialized: pulumi.Resource): HostStep[] {
-        const { cluster, plan } = this.args;
+        const { plan, ...context } = this.args;
         const step = { survivor: by.host, step: "forget-etcd" as const, files: [], after: [initialized, by.prepared] };
-        return lostMembers(plan).map((host) => new LostHost({ cluster, host, ...step }, { parent: this }).forgotten);
+        return lostMembers(plan).map((host) => new LostHost({ ...context, host, ...step }, { parent: this }).forgotten);
     }
 }

@@ -33,6 +33,8 @@ export interface ClusterContext {
     repairs: Repairs;
     /** For the steps that change the version of Kubernetes. Default: none. */
     revertedRollbacks?: pulumi.Output<DeliveredFile[]>;
+    /** The lost hosts that are removed once more, each with the number of that step. Default: none. */
+    repeatedRemovals?: Promise<Record<string, number>>;
     /** By the name of the host. Default: none. */
     machines?: Map<string, Machine>;
     /** The API servers' file with the keys for data in etcd, a secret. Default: no encryption. */

@@ -10,11 +10,13 @@ import { deletesOn, type HostStepName, type Role, steps } from "../pulumi/steps"
 import type { Host, StepOptions } from "../ssh/host";
 import type { HostStep } from "../ssh/hostStep";
 import { pluginRunner, type StepRunner } from "../ssh/stepRunner";
-import type { ClusterStepArgs } from "./clusterContext";
+import type { ClusterContext, ClusterStepArgs } from "./clusterContext";
 import { NodeComponent } from "./nodeComponent";
 import type { WorkerArgs } from "./worker";
 
-export interface LostHostArgs {
+type Repetition = Pick<ClusterContext, "planned" | "repeatedRemovals">;
+
+export interface LostHostArgs extends Repetition {
     cluster: string;
     host: LostHostPlan;
     /** The healthy host that removes the lost one. */
@@ -37,7 +39,8 @@ export class LostHost {
     readonly forgotten: HostStep;
     private readonly forget: (step: HostStepName, after: pulumi.Input<pulumi.Resource>[]) => HostStep;
 
-    constructor({ cluster, host, survivor, step, files, after }: LostHostArgs, opts: pulumi.ComponentResourceOptions) {
+    constructor(args: LostHostArgs, opts: pulumi.ComponentResourceOptions) {
+        const { cluster, host, survivor, step, files, after, planned, repeatedRemovals } = args;
         this.revoked = host.revoked;
         const parent = keepStepsOfLostHost(
             { cluster, host: host.name, role: host.role, runner: survivor.runner },
@@ -50,8 +53,17 @@ export class LostHost {
         };
         const whom = forgetFile(settings);
         const all = pulumi.output(files).apply((others) => [whom, ...others]);
-        this.forget = (name, dependsOn) =>
-            survivor.register(name, { about: host.name, files: pulumi.secret(all) }, { parent, dependsOn });
+        const inputs = { about: host.name, files: pulumi.secret(all) };
+        const number = pulumi.output(repeatedRemovals).apply((numbers) => numbers?.[host.name]);
+        this.forget = (name, earlier) => {
+            const repeated = number.apply((suffix) =>
+                suffix ? survivor.register(name, { ...inputs, suffix }, { parent, dependsOn: earlier }) : undefined,
+            );
+            planned?.expect(repeated);
+            // Whatever waits for the first removal waits for the repeated one, too.
+            const dependsOn = repeated.apply((step) => (step ? [...earlier, step] : earlier));
+            return survivor.register(name, inputs, { parent, dependsOn });
+        };
         // Only workers can be revoked.
         this.forgotten = this.forget(host.revoked ? "revoke" : step, after);
     }
@@ -110,13 +122,13 @@ export function keepWithoutCommands(
 
 /** Removes the nodes that are marked as lost from the cluster. */
 export function removeLostNodes(
-    { cluster, plan, pki, by, after }: Omit<ClusterStepArgs, "on"> & { by: ClusterStepArgs["on"] },
+    { plan, pki, by, after, ...context }: Omit<ClusterStepArgs, "on"> & Repetition & { by: ClusterStepArgs["on"] },
     opts: pulumi.ComponentResourceOptions,
 ): LostHost[] {
-    const step = { survivor: by.host, step: "forget" as const, files: pki.administratorFiles };
+    const step = { ...context, survivor: by.host, step: "forget" as const, files: pki.administratorFiles };
     return plan.lost
         .filter(({ role }) => role !== "etcd")
-        .map((host) => new LostHost({ cluster, host, ...step, after: [...after, by.prepared] }, opts));
+        .map((host) => new LostHost({ ...step, host, after: [...after, by.prepared] }, opts));
 }
 
 /** Removes the revoked hosts among these again. @param refused steps after which all API servers refuse them */

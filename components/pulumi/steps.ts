@@ -80,11 +80,12 @@ export const hostSteps = {
 
     // Lost hosts and new disks. Another host runs `forget`.
 
-    forget: { on: masters, create: "forget", removesHost: true },
-    "forget-etcd": { on: etcd, create: "forget-etcd", insteadOf: "forget" },
+    /** These four have a number only if they are repeated (components/cluster/repeatedRemovals.ts). */
+    forget: { on: masters, create: "forget", removesHost: true, suffix: "number" },
+    "forget-etcd": { on: etcd, create: "forget-etcd", insteadOf: "forget", suffix: "number" },
     /** A revoked host may have been removed as a lost one. The other name makes the script run again. */
-    revoke: { on: masters, create: "forget", removesHost: true },
-    "revoke-again": { on: masters, create: "forget" },
+    revoke: { on: masters, create: "forget", removesHost: true, suffix: "number" },
+    "revoke-again": { on: masters, create: "forget", suffix: "number" },
     /** Asks a changed machine whether it still has its disk. Such a machine may lack the scripts, so it needs none. */
     "check-machine": { on: [...nodes, ...etcd] },
     /** These two run once for each new disk. They have no delete, so nothing of the former machine reaches the new one. */

@@ -98,6 +98,24 @@ for (const runner of ["command", "plugin"]) {
             assert.deepEqual(up().w1, ["uncordon"]);
         });
 
+        it("removes a master that is lost again after a failed run without the mark, also at the second try", () => {
+            const [m1, m2] = cluster.config({}, ["m1", "m2"]).masters;
+            const configureM2 = (ofM2) => configure({}, ["w1"], { masters: [m1, { ...m2, ...ofM2 }] });
+            const removals = () => up().m1.filter((step) => step === "forget").length;
+            configureM2({});
+            up();
+            configureM2({ lost: true });
+            assert.equal(removals(), 1);
+            configureM2({});
+            failsAt("m2", "join");
+            configureM2({ lost: true });
+            failsAt("m1", "forget");
+            assert.equal(removals(), 1);
+            assert.deepEqual(cluster.stack.plan(), []);
+            configure();
+            assert.deepEqual(up().m2, []);
+        });
+
         it("creates nothing again for a new SSH key", () => {
             loginKey = "next";
             configure();

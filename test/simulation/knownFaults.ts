@@ -28,16 +28,6 @@ export const openFaults: OpenFault[] = [
         story: [{ edits: ["sets maxPods"], flags: ["--target", "**w2**"] }, repeated],
         pattern: /^the run ends with 0, but maxPods of w2 is .*\n.*sets maxPods.*--target/,
     },
-    {
-        // The step `forget` runs once, and a failed run does not delete it. The last run warns of the Node.
-        title: "a host is not removed if it is marked as lost again after a failed run without the mark",
-        story: [
-            { edits: ["loses w1"], trouble: "Ctrl-C", at: "m1: forget has ended" },
-            { ...takenBack, trouble: "a step fails", at: "lb2: departures has ended", ...goesOn },
-            takenBack,
-        ],
-        pattern: /^the run ends with 0, but the list of Nodes is .*\n.*loses w1.*(\n.*takes that back.*){2}/,
-    },
 ];
 
 /** Stories that must not fail again, by their fault. */
@@ -123,5 +113,10 @@ export const mendedFaults: Record<string, Story> = {
     ],
     "a run with a new disk for a worker begins although the master that must remove its Node is off": [
         { edits: ["gives w1 a new instance"], trouble: "the host goes off", at: "m1: before the run" },
+    ],
+    "a host is not removed if it is marked as lost again after a failed run without the mark": [
+        { edits: ["loses w1"], trouble: "Ctrl-C", at: "m1: forget has ended" },
+        { ...takenBack, trouble: "a step fails", at: "lb2: departures has ended", ...goesOn },
+        takenBack,
     ],
 };

@@ -8,6 +8,7 @@ import { Pki } from "../../pki/pki";
 import type { HostStep } from "../../ssh/hostStep";
 import type { RolloutWaits } from "../../workloads/rolloutWaits";
 import { Adoption } from "../adoption";
+import { repeatedRemovals } from "../repeatedRemovals";
 import type { Run } from "../run";
 import { createMachines } from "./machines";
 import { revertedRollbacksFile } from "./rollback";
@@ -50,6 +51,7 @@ export function createSharedResources(run: Run, waits: RolloutWaits, allowed: Pr
         gates: new UpgradeGates(name, plan, kubeconfig, child),
         machines: createMachines(run),
         revertedRollbacks: revertedRollbacksFile(run),
+        repeatedRemovals: run.afterChecks(({ previous }) => repeatedRemovals(plan, previous)),
         repairs: watchHosts(name, plan, access, child),
         encryption: encryptionKeys(
             name,
