@@ -127,7 +127,7 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     publishCaBundle(onMasterAfter([joined.on(on), ...updated.all, ...dnsAndProxy]));
     const mastersReady = afterAllMasters(run, shared, updated, child);
     const beforeWorkers = [granted, ...balancers.ready, ...dnsAndProxy];
-    const updatedWorkers = updateWorkers(plan, workers, initialized, [
+    const updatedWorkers = updateWorkers(run, changes, workers, initialized, [
         ...beforeWorkers,
         ...rollback.afterMasters([mastersReady]),
     ]);

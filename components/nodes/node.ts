@@ -126,6 +126,7 @@ export abstract class ClusterNode extends NodeComponent {
         initialized: pulumi.Resource,
         after: pulumi.Input<pulumi.Resource>[],
         reported?: StepInputs["reported"],
+        unforeseen?: StepInputs["unforeseen"],
     ): HostStep {
         const { plan, gates, waits } = this.args;
         const inputs = {
@@ -133,6 +134,7 @@ export abstract class ClusterNode extends NodeComponent {
             args: [plan.kubernetesVersion, settingsDigest(plan, this.config, this.role, this.kind.settings)],
             files: this.maintainFiles(),
             reported,
+            unforeseen,
             deleteFiles: [drainSettings(plan.drain)],
         };
         const earlier = [initialized, this.prepared, ...gates.behind(after)];

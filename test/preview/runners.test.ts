@@ -98,6 +98,13 @@ for (const runner of ["command", "plugin"]) {
             assert.deepEqual(up().w1, ["uncordon"]);
         });
 
+        it("updates a worker again that --target has reached before the masters", () => {
+            configure({}, ["w1"], { kubeadm: { kubeletConfiguration: { maxPods: 200 } } });
+            assert.deepEqual(up("--target", "**-w1-**").w1, ["maintain"]);
+            assert.deepEqual(up().w1, ["maintain"]);
+            assert.deepEqual(cluster.stack.plan(), []);
+        });
+
         it("removes a master that is lost again after a failed run without the mark, also at the second try", () => {
             const [m1, m2] = cluster.config({}, ["m1", "m2"]).masters;
             const configureM2 = (ofM2) => configure({}, ["w1"], { masters: [m1, { ...m2, ...ofM2 }] });

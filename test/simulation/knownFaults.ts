@@ -22,12 +22,6 @@ export const openFaults: OpenFault[] = [
         story: [{ edits: ["removes m3", "replaces lb1 with lb4"] }, repeated],
         pattern: /^m\d leaves while a removed load balancer forwards to it/,
     },
-    {
-        // A worker reads kubelet's settings from the ConfigMap that the masters write. Its step counts as done all the same.
-        title: "a worker keeps its former kubelet settings if --target reaches it before the masters",
-        story: [{ edits: ["sets maxPods"], flags: ["--target", "**w2**"] }, repeated],
-        pattern: /^the run ends with 0, but maxPods of w2 is .*\n.*sets maxPods.*--target/,
-    },
 ];
 
 /** Stories that must not fail again, by their fault. */
@@ -118,5 +112,9 @@ export const mendedFaults: Record<string, Story> = {
         { edits: ["loses w1"], trouble: "Ctrl-C", at: "m1: forget has ended" },
         { ...takenBack, trouble: "a step fails", at: "lb2: departures has ended", ...goesOn },
         takenBack,
+    ],
+    "a worker keeps its former kubelet settings if --target reaches it before the masters": [
+        { edits: ["sets maxPods"], flags: ["--target", "**w2**"] },
+        repeated,
     ],
 };

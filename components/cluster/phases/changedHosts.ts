@@ -62,8 +62,6 @@ export function hostsThatMustWork(
     rollouts: DueRollouts,
 ): string[] {
     const due = changed.flatMap((host) => host.steps);
-    const hasOtherSettings = ({ step, update, formerUpdate }: DueStep): boolean =>
-        step === "node" && `${storedArguments(step, update)}` !== `${storedArguments(step, formerUpdate)}`;
     const isNew = ({ step, formerUpdate }: DueStep): boolean =>
         Boolean(steps[step].joins) || (step === "back-ends" && !formerUpdate);
     const rebuilt = machines.filter((machine) => hasToRejoin(machine, previous));
@@ -76,6 +74,11 @@ export function hostsThatMustWork(
         ...addedNodes(plan, previous),
         ...Object.values(rollouts).flatMap(({ nodes }) => nodes),
     ];
+}
+
+/** Whether the step gives a node another version or other settings. */
+export function hasOtherSettings({ step, update, formerUpdate }: DueStep): boolean {
+    return step === "node" && `${storedArguments(step, update)}` !== `${storedArguments(step, formerUpdate)}`;
 }
 
 /** The steps that let a host join or restart. */
