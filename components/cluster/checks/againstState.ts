@@ -49,7 +49,7 @@ export async function checkAgainstState(run: Run, last: LastState): Promise<Find
     const paused = pauseRecords(inputs, previous);
     refuseMissedChanges(plan, previous, paused, machines);
     const ofRollback = beginsRollback(plan, previous)
-        ? checkRollback(plan, previous, last.record, workersOfRun(run, { previous, machines }).takenOut)
+        ? checkRollback(inputs, previous, last.record, workersOfRun(run, { previous, machines }).takenOut)
         : [];
     const refusals = pulumi.runtime.isDryRun()
         ? [...reuseRefusals(reusedMachines(plan, previous, machines)), ...machineRefusals(plan, machines)]

@@ -1,13 +1,17 @@
+import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../../config/clusterPlan";
 import { pausedWorkers } from "../../../config/pools";
 import { minorOf, testedRollbacks } from "../../../config/schema/kubernetesVersions";
 import { compare, newest, rollBackFrom } from "../../../config/upgradePolicy";
 import { stepResource } from "../../pulumi/resourceNames";
-import type { ClusterRecord } from "../clusterRecord";
+import type { ClusterInputs } from "../clusterInputs";
+import type { AppliedConfig, ClusterRecord } from "../clusterRecord";
 import { joinedMasters, leavingNodes, type PreviousCluster, type RollbackAttempts } from "../previousCluster";
 import { someNames } from "../someNames";
 import { masterVersions } from "../versionSkew";
+
+type Wanted = Pick<ClusterInputs, "plan" | "applied">;
 
 /** The cluster's last release before the minor version of `version`. Masters report only their last upgrade, so the record keeps it. */
 export function upgradedFrom(version: string, previous: PreviousCluster, record?: ClusterRecord): string | undefined {
@@ -53,14 +57,15 @@ export function usedSettings(plan: ClusterPlan, previous: PreviousCluster): stri
  * @throws RunError if the cluster cannot go back in this run
  */
 export function checkRollback(
-    plan: ClusterPlan,
+    inputs: Wanted,
     previous: PreviousCluster,
     record: ClusterRecord | undefined,
     takenOut: string[],
 ): string[] {
+    const { plan } = inputs;
     const [from, to] = [rollBackFrom(plan) as string, plan.kubernetesVersion];
     const minors = minorOf(from) - minorOf(to);
-    const reasons = [...clusterRefusals(plan, previous, record), ...changeRefusals(plan, previous, takenOut)];
+    const reasons = [...clusterRefusals(plan, previous, record), ...changeRefusals(inputs, previous, takenOut)];
     if (reasons.length > 0) {
         const lines = [`Kubernetes ${from} cannot be rolled back to ${to}.`, ...reasons.map((one) => `- ${one}.`)];
         throw new pulumi.RunError(
@@ -97,7 +102,7 @@ function clusterRefusals(plan: ClusterPlan, previous: PreviousCluster, record?: 
 }
 
 /** Workers go back before the masters, so they get no change that the masters must have first. */
-function changeRefusals(plan: ClusterPlan, previous: PreviousCluster, takenOut: string[]): string[] {
+function changeRefusals({ plan, applied }: Wanted, previous: PreviousCluster, takenOut: string[]): string[] {
     const { kubernetesVersion: to, masters, endpoint, pki } = plan;
     const namesOf = (hosts: { name: string }[]): string[] => hosts.map(({ name }) => name);
     const isNewer = (name: string): boolean =>
@@ -117,5 +122,12 @@ function changeRefusals(plan: ClusterPlan, previous: PreviousCluster, takenOut: 
             `${someNames(changing)} would join, leave or get another machine. Do that in a run of its own`,
         (hasOtherCas || endpoint !== (previous.endpoint ?? endpoint)) &&
             "The endpoint or the CAs would change. Do that in a run of its own",
+        !isDeepStrictEqual(forKubelets(applied), forKubelets(previous.applied ?? applied)) &&
+            "kubeadm.kubeletConfiguration or the profile would change. Do that in a run of its own",
     ].flatMap((reason) => reason || []);
+}
+
+/** The settings behind the ConfigMap that the masters write for all kubelets. As in the state, undefined values are dropped. */
+function forKubelets({ config }: AppliedConfig): unknown {
+    return JSON.parse(JSON.stringify([config.profile, config.kubeadm?.kubeletConfiguration ?? {}]));
 }

@@ -27,7 +27,12 @@ function running(version: string, from?: string, others: Record<string, string> 
 
 const upgraded = running("1.37.2", "1.36.3");
 const back = (changes: Partial<ClusterConfig> = {}) => planOf("1.36.3", "1.37.2", changes);
-const check = (plan = back(), previous = upgraded, record?: ClusterRecord) => checkRollback(plan, previous, record, []);
+const wanted = (plan, changes = {}) => ({
+    plan,
+    applied: { config: configOf("1.36.3", "1.37.2", changes), secrets: [] },
+});
+const check = (plan = back(), previous = upgraded, record?: ClusterRecord) =>
+    checkRollback(wanted(plan), previous, record, []);
 
 describe("the preview of a rollback", () => {
     it("names the setting if it is missing, or has another version", () => {
@@ -88,8 +93,18 @@ describe("the preview of a rollback", () => {
         assert.throws(() => check(back(), { ...upgraded, isAdopted: true }), /is adopted/);
         assert.throws(() => check(planOf("1.33.4", "1.34.3"), running("1.34.3", "1.33.4")), /from 3\.6 to 3\.5/);
         assert.throws(() => check(back({ workers: [] })), /w1 would join, leave/);
-        assert.throws(() => checkRollback(back(), upgraded, undefined, ["w1"]), /w1 would .* get another machine/);
+        assert.throws(
+            () => checkRollback(wanted(back()), upgraded, undefined, ["w1"]),
+            /w1 would .* get another machine/,
+        );
         assert.throws(() => check(back(), { ...upgraded, endpoint: "old.test:6443" }), /The endpoint or the CAs/);
+    });
+
+    it("refuses other settings for all kubelets, which the workers would miss", () => {
+        const changes = { kubeadm: { kubeletConfiguration: { maxPods: 200 } } };
+        const previous = { ...upgraded, applied: wanted(back(), changes).applied };
+        assert.throws(() => check(back(), previous), /kubeletConfiguration or the profile would change/);
+        assert.deepEqual(checkRollback(wanted(back(changes), changes), previous, undefined, []), []);
     });
 
     it("refuses a setting that is left over, until a run adds it to the newer version", () => {
