@@ -88,8 +88,6 @@ export interface ChangeRecord {
     hosts: Record<string, string>;
     /** The workers whose machines have changed, and that no rollout may count on until they are Ready. */
     takenOut?: string[];
-    /** The lost hosts that are removed once more, each with the number of that step (repeatedRemovals.ts). */
-    removals?: Record<string, number>;
     /** Endpoint and CA phase of the last complete run. Every node has reached at least these. */
     from?: Foundations;
 }

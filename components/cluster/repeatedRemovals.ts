@@ -1,25 +1,25 @@
-import type { ClusterPlan, LostHostPlan } from "../../config/clusterPlan";
+import type { LostHostPlan } from "../../config/clusterPlan";
+import { revealed } from "../pulumi/markedSecrets";
 import { kinds, stepResource } from "../pulumi/resourceNames";
 import { deletesOn } from "../pulumi/steps";
 import type { PreviousCluster } from "./previousCluster";
 
 /**
- * Finds the lost hosts that must be removed once more. The step that removes a host runs once, and Pulumi deletes it only after a
- * successful run without `lost: true`. If that run fails, the host may be back in the cluster, while the step still counts as done.
- * @returns for each such host, the number that gives the step a new name
+ * Counts how often the removal of a lost host has had to be repeated, including this run. The step that removes a host runs once,
+ * and Pulumi deletes it only after a successful run without `lost: true`. If that run fails, the host may be back in the cluster,
+ * while the step still counts as done.
  */
-export function repeatedRemovals({ lost }: ClusterPlan, previous: PreviousCluster): Record<string, number> {
-    const { attempt, removals } = previous.changes;
-    return Object.fromEntries(
-        lost.flatMap((host) => {
-            const number = hasReturned(host, previous) ? attempt : removals?.[host.name];
-            return number ? [[host.name, number]] : [];
-        }),
-    );
+export function repeatedRemovals(host: LostHostPlan, previous: PreviousCluster): number {
+    const saved = revealed(previous.outputs.get(`${host.name}-removals`)?.input);
+    return Number(saved ?? 0) + Number(hasReturned(host, previous));
 }
 
-/** A run with `lost: true` takes the commands from the host's steps, and only one without it gives them back. */
-function hasReturned({ name, role }: LostHostPlan, { outputs }: PreviousCluster): boolean {
+/**
+ * A run with `lost: true` takes the `delete` commands from the host's steps, and only a run without it gives them back. Version
+ * 0.1.0 left them in place, so a state counts only if a later version has recorded a change in it.
+ */
+function hasReturned({ name, role }: LostHostPlan, { outputs, changes }: PreviousCluster): boolean {
     const wasRemoved = kinds.removal.some((step) => outputs.has(stepResource(name, step)));
-    return wasRemoved && deletesOn(role).some((step) => outputs.get(stepResource(name, step))?.delete);
+    const hasDeletes = deletesOn(role).some((step) => outputs.get(stepResource(name, step))?.delete);
+    return wasRemoved && hasDeletes && changes.attempt > 0;
 }

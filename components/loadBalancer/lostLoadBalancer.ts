@@ -2,6 +2,8 @@ import type * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import type { LoadBalancerConfig } from "../../config/schema/cluster";
 import { keepStepsOfLostHost } from "../nodes/lostHost";
+import { NodeComponent } from "../nodes/nodeComponent";
+import { componentTypes } from "../pulumi/nodeTypes";
 import type { StepRunner } from "../ssh/stepRunner";
 import { peerResource, virtualIpResource } from "./loadBalancer";
 
@@ -18,5 +20,6 @@ export function keepLostLoadBalancer(
         "virtual-ip": virtualIp ? [virtualIpResource(host)] : [],
         peer: virtualIp ? others.map((other) => peerResource(host, other)) : [],
     };
-    keepStepsOfLostHost({ cluster, host: host.name, role: "load-balancer", runner, several }, opts);
+    const parent = new NodeComponent(componentTypes["load-balancer"], `${cluster}-${host.name}`, opts);
+    keepStepsOfLostHost({ cluster, host: host.name, role: "load-balancer", runner, several }, { parent });
 }

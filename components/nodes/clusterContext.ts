@@ -1,5 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { ClusterPlan } from "../../config/clusterPlan";
+import type { ClusterPlan, LostHostPlan } from "../../config/clusterPlan";
 import type { DeliveredFile } from "../hostFiles/delivery";
 import type { Machine } from "../machines/machine";
 import type { Pki } from "../pki/pki";
@@ -33,8 +33,8 @@ export interface ClusterContext {
     repairs: Repairs;
     /** For the steps that change the version of Kubernetes. Default: none. */
     revertedRollbacks?: pulumi.Output<DeliveredFile[]>;
-    /** The lost hosts that are removed once more, each with the number of that step. Default: none. */
-    repeatedRemovals?: Promise<Record<string, number>>;
+    /** Counts how often the removal of a lost host has had to be repeated. Default: never. */
+    repeatedRemovals?(host: LostHostPlan): Promise<number>;
     /** By the name of the host. Default: none. */
     machines?: Map<string, Machine>;
     /** The API servers' file with the keys for data in etcd, a secret. Default: no encryption. */

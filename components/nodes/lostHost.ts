@@ -3,9 +3,10 @@ import type { LostHostPlan } from "../../config/clusterPlan";
 import { nodeAddress } from "../../config/schema/nodeAddress";
 import type { DeliveredFile } from "../hostFiles/delivery";
 import { shellSettings } from "../hostFiles/hostSettings";
+import { Bookkeeping } from "../pulumi/bookkeeping";
 import { formerIdentity } from "../pulumi/earlierStates";
 import { componentTypes } from "../pulumi/nodeTypes";
-import { holdResource, stepResource } from "../pulumi/resourceNames";
+import { holdResource, resourceName, stepResource } from "../pulumi/resourceNames";
 import { deletesOn, type HostStepName, type Role, steps } from "../pulumi/steps";
 import type { Host, StepOptions } from "../ssh/host";
 import type { HostStep } from "../ssh/hostStep";
@@ -42,9 +43,15 @@ export class LostHost {
     constructor(args: LostHostArgs, opts: pulumi.ComponentResourceOptions) {
         const { cluster, host, survivor, step, files, after, planned, repeatedRemovals } = args;
         this.revoked = host.revoked;
-        const parent = keepStepsOfLostHost(
+        const parent = new NodeComponent(componentTypes[host.role], `${cluster}-${host.name}`, opts);
+        const repetitions = pulumi.output(repeatedRemovals?.(host) ?? 0);
+        // The steps' commands show that the host has returned, so they are dropped only after that is saved.
+        const saved = repetitions.apply((input) =>
+            input > 0 ? [new Bookkeeping(resourceName(cluster, host.name, "removals"), { input }, { parent })] : [],
+        );
+        keepStepsOfLostHost(
             { cluster, host: host.name, role: host.role, runner: survivor.runner },
-            opts,
+            { parent, dependsOn: saved },
         );
         const settings = {
             LOST_NODE: host.name,
@@ -54,12 +61,11 @@ export class LostHost {
         const whom = forgetFile(settings);
         const all = pulumi.output(files).apply((others) => [whom, ...others]);
         const inputs = { about: host.name, files: pulumi.secret(all) };
-        const number = pulumi.output(repeatedRemovals).apply((numbers) => numbers?.[host.name]);
         this.forget = (name, earlier) => {
-            const repeated = number.apply((suffix) =>
+            const repeated = repetitions.apply((suffix) =>
                 suffix ? survivor.register(name, { ...inputs, suffix }, { parent, dependsOn: earlier }) : undefined,
             );
-            planned?.expect(repeated);
+            planned?.waitFor(repeated);
             // Whatever waits for the first removal waits for the repeated one, too.
             const dependsOn = repeated.apply((step) => (step ? [...earlier, step] : earlier));
             return survivor.register(name, inputs, { parent, dependsOn });
@@ -86,25 +92,23 @@ export interface LostStepsArgs {
     several?: Partial<Record<HostStepName, string[]>>;
 }
 
-/** Keeps the component of a lost host, and in it each step and hold whose delete would connect to the host. */
+/** Keeps each step and hold of a lost host whose delete would connect to it. @param opts the parent is the host's component */
 export function keepStepsOfLostHost(
     { cluster, host, role, runner, several }: LostStepsArgs,
-    opts: pulumi.ComponentResourceOptions,
-): pulumi.Resource {
+    opts: Pick<pulumi.CustomResourceOptions, "parent" | "dependsOn">,
+): void {
     const node = `${cluster}-${host}`;
-    const parent = new NodeComponent(componentTypes[role], node, opts);
     for (const name of deletesOn(role)) {
         const { hold, deletesFailed } = steps[name];
         for (const resource of (several?.[name] ?? [stepResource(host, name)]).map((end) => `${cluster}-${end}`)) {
             const aliases = formerIdentity(role, node, name);
-            keepWithoutCommands(resource, host, { parent, aliases, deletesFailed }, runner);
+            keepWithoutCommands(resource, host, { ...opts, aliases, deletesFailed }, runner);
             const held = holdResource(cluster, host, resource, hold);
             if (held) {
-                keepWithoutCommands(held, host, { parent }, runner);
+                keepWithoutCommands(held, host, opts, runner);
             }
         }
     }
-    return parent;
 }
 
 /**

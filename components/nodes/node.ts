@@ -126,7 +126,7 @@ export abstract class ClusterNode extends NodeComponent {
         initialized: pulumi.Resource,
         after: pulumi.Input<pulumi.Resource>[],
         reported?: StepInputs["reported"],
-        unforeseen?: StepInputs["unforeseen"],
+        isProvisional?: StepInputs["isProvisional"],
     ): HostStep {
         const { plan, gates, waits } = this.args;
         const inputs = {
@@ -134,7 +134,7 @@ export abstract class ClusterNode extends NodeComponent {
             args: [plan.kubernetesVersion, settingsDigest(plan, this.config, this.role, this.kind.settings)],
             files: this.maintainFiles(),
             reported,
-            unforeseen,
+            isProvisional,
             deleteFiles: [drainSettings(plan.drain)],
         };
         const earlier = [initialized, this.prepared, ...gates.behind(after)];

@@ -76,7 +76,7 @@ export class Worker extends ClusterNode {
         const machine = this.args.machines?.get(this.config.name);
         const registered = machine?.rebuilds.apply((disks) => (disks > 0 ? register(disks) : undefined));
         if (registered) {
-            this.args.planned?.expect(registered);
+            this.args.planned?.waitFor(registered);
         }
         return registered;
     }

@@ -28,8 +28,8 @@ export interface StepInputs {
     files?: pulumi.Input<DeliveredFile[]>;
     /** Further files, from the stdout of an earlier step on this host. */
     reported?: { by: HostStep; files(report: string): pulumi.Input<DeliveredFile[]> };
-    /** Further files, which only a run with `--target` or `--exclude` has. The prediction of a run's steps does not wait for them. */
-    unforeseen?: Promise<DeliveredFile[]>;
+    /** Whether the next run must repeat the step. It may wait for other steps, because `planned` does not ask it. Default: no. */
+    isProvisional?: Promise<boolean>;
     deleteArgs?: (string | number)[];
     deleteFiles?: pulumi.Input<DeliveredFile[]>;
     /** The host that the resource is named after. Default: the one that runs it. */
@@ -103,15 +103,15 @@ export class Host extends ReleasedHostMethods {
         const call = this.callOf(name, inputs);
         const args = this.runnerArgs(call);
         const options = { deletedWith, ...opts, ...(dependsOn && { dependsOn }) } as pulumi.CustomResourceOptions;
-        const resource = this.add(this.resourceOf(name, inputs), call, options, args);
-        const waitsForEngine = inputs.reported || inputs.unforeseen || this.args.rebuilds;
+        const resource = this.add(this.resourceOf(name, inputs), call, options, this.marked(args, call, inputs));
         planned?.add({
             host: this.name,
             step: name,
             name: stepResource(inputs.about ?? this.name, name, inputs.suffix),
             resource,
             parent: opts.parent,
-            args: (reportOf) => (waitsForEngine ? this.predictedArgs(name, inputs, reportOf) : args),
+            args: (reportOf) =>
+                inputs.reported || this.args.rebuilds ? this.predictedArgs(name, inputs, reportOf) : args,
         });
         if (step.joins) {
             this.joined = resource;
@@ -162,9 +162,19 @@ export class Host extends ReleasedHostMethods {
             .apply(([known, repairs]) => (repairs ? [...known, listFile("repairs", [`${repairs}`])] : known));
     }
 
+    /** A provisional step gets a file that no script reads. Without that file, its inputs differ, and it runs again. */
+    private marked(args: StepArgs, call: StepCall, { isProvisional }: StepInputs): StepArgs {
+        const withMark = (): StepArgs => {
+            const files = pulumi.output(call.files ?? []).apply((known) => [...known, listFile("provisional", [])]);
+            return this.runnerArgs({ ...call, files });
+        };
+        const stdin = isProvisional?.then((isSo) => (isSo ? withMark() : args).stdin ?? "");
+        return stdin ? { ...args, stdin: pulumi.output(stdin) } : args;
+    }
+
     private predictedArgs(name: StepName, inputs: StepInputs, reportOf: (step: HostStep) => string): StepArgs {
         const predicted = new Host(this.name, { ...this.args, rebuilds: this.args.plannedRebuilds });
-        return predicted.runnerArgs(predicted.callOf(name, { ...inputs, unforeseen: undefined }, reportOf));
+        return predicted.runnerArgs(predicted.callOf(name, inputs, reportOf));
     }
 
     private callOf(
@@ -174,11 +184,9 @@ export class Host extends ReleasedHostMethods {
     ): StepCall {
         const step = steps[name];
         const { cluster, isRecovered, scripts } = this.args;
-        const { args = [], deleteArgs = [], reported, unforeseen, deleteFiles, updatesOnCreate } = inputs;
+        const { args = [], deleteArgs = [], reported, deleteFiles, updatesOnCreate } = inputs;
         const later = reported && pulumi.output(reportOf(reported.by)).apply((report) => reported.files(report ?? ""));
-        const further = [later, unforeseen].flatMap((some) => some ?? []);
-        const files =
-            further.length > 0 ? pulumi.all([inputs.files ?? [], ...further]).apply((all) => all.flat()) : inputs.files;
+        const files = later ? pulumi.all([inputs.files ?? [], later]).apply((all) => all.flat()) : inputs.files;
         const followsDrift = name in hostSteps && (step.update || step.delete) && !step.ignoresDrift;
         const hold = step.delete && holdResource(cluster, this.name, this.resourceOf(name, inputs), step.hold);
         return {

@@ -58,7 +58,7 @@ export class PlannedSteps {
     }
 
     /** Makes `due` wait for work that may add steps once the state is known. */
-    expect(registered: pulumi.Input<unknown>): void {
+    waitFor(registered: pulumi.Input<unknown>): void {
         this.late.push(registered);
     }
 

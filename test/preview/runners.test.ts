@@ -105,7 +105,14 @@ for (const runner of ["command", "plugin"]) {
             assert.deepEqual(cluster.stack.plan(), []);
         });
 
-        it("removes a master that is lost again after a failed run without the mark, also at the second try", () => {
+        it("leaves an unchanged worker alone if --exclude leaves out the masters", () => {
+            const apiServer = { extraArgs: [{ name: "v", value: "1" }] };
+            const kubeadm = { kubeletConfiguration: { maxPods: 200 }, clusterConfiguration: { apiServer } };
+            configure({}, ["w1"], { kubeadm });
+            assert.deepEqual(up("--exclude", "**-m1-**").w1, []);
+        });
+
+        it("removes a master that is lost again after a failed run without the mark, also at a later try", () => {
             const [m1, m2] = cluster.config({}, ["m1", "m2"]).masters;
             const configureM2 = (ofM2) => configure({}, ["w1"], { masters: [m1, { ...m2, ...ofM2 }] });
             const removals = () => up().m1.filter((step) => step === "forget").length;
@@ -116,7 +123,7 @@ for (const runner of ["command", "plugin"]) {
             configureM2({});
             failsAt("m2", "join");
             configureM2({ lost: true });
-            failsAt("m1", "forget");
+            failsAt("m1", "forget", "exit 1", "--target", "**-m2-**");
             assert.equal(removals(), 1);
             assert.deepEqual(cluster.stack.plan(), []);
             configure();
@@ -187,11 +194,11 @@ for (const runner of ["command", "plugin"]) {
             );
         }
 
-        function failsAt(name, step, failing = "exit 1"): string {
+        function failsAt(name, step, failing = "exit 1", ...options): string {
             const path = `scripts/steps/${step}.sh`;
             const script = hosts[name].read(path);
             hosts[name].write(path, failing);
-            const { status, output } = cluster.stack.up();
+            const { status, output } = cluster.stack.up(...options);
             hosts[name].write(path, script);
             assert.notEqual(status, 0, output);
             said += output;

@@ -8,7 +8,6 @@ import { Standby } from "../../workloads/standby";
 import { WorkloadWatch } from "../../workloads/workloadWatch";
 import { reachedFoundations } from "../checks/pausedWorkers";
 import { type ChangeRecord, leavingNodes } from "../previousCluster";
-import { repeatedRemovals } from "../repeatedRemovals";
 import type { CheckedState, Run } from "../run";
 import { workersOfRun } from "../workersOfRun";
 import { applicationOutages } from "./applicationOutage";
@@ -76,13 +75,11 @@ async function findAndRecord(run: Run, checked: CheckedState): Promise<RecordedC
     const prints = Object.fromEntries(
         mustWork.map((name) => [name, inherited.includes(name) ? "" : fingerprintOf(name)]),
     );
-    const removals = repeatedRemovals(plan, previous);
     const next: ChangeRecord = {
         attempt,
         leaving: leaving.sort(),
         hosts: prints,
         ...(workers.takenOut.length > 0 && { takenOut: workers.takenOut }),
-        ...(Object.keys(removals).length > 0 && { removals }),
         ...(from && { from }),
     };
     const record = new RunRecord(run, isNew ? next : last, isNew, ended);

@@ -51,7 +51,7 @@ export function createSharedResources(run: Run, waits: RolloutWaits, allowed: Pr
         gates: new UpgradeGates(name, plan, kubeconfig, child),
         machines: createMachines(run),
         revertedRollbacks: revertedRollbacksFile(run),
-        repeatedRemovals: run.afterChecks(({ previous }) => repeatedRemovals(plan, previous)),
+        repeatedRemovals: (host) => run.afterChecks(({ previous }) => repeatedRemovals(host, previous)),
         repairs: watchHosts(name, plan, access, child),
         encryption: encryptionKeys(
             name,

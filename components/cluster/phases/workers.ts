@@ -1,6 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { activeWorkers } from "../../../config/pools";
-import { listFile } from "../../hostFiles/delivery";
 import type { ClusterContext, ClusterStepArgs } from "../../nodes/clusterContext";
 import { forgettingFormer } from "../../nodes/lostHost";
 import { allAtOnce, inBatches, type Rollout } from "../../nodes/rollout";
@@ -33,28 +32,32 @@ export function updateWorkers(
     initialized: HostStep,
     after: pulumi.Input<pulumi.Resource>[],
 ): Rollout<Worker> {
-    // A worker reads kubelet's settings from a ConfigMap that the masters write. If it has its turn before them, it gets this
-    // file. So its step runs again in the run that reaches the masters, which sends no such file.
-    const reminder = run.afterChecks(async ({ previous }) =>
-        (await areMastersLeftOut(run, changes, previous)) ? [listFile("before-masters", [])] : [],
-    );
-    return inBatches(workers, batchSize(run.plan.upgrade, workers.length), (worker, earlier) =>
-        worker.reconcile(initialized, [...after, ...earlier], undefined, reminder),
-    );
+    const early = run.afterChecks(({ previous }) => workersBeforeMasters(run, changes, previous));
+    return inBatches(workers, batchSize(run.plan.upgrade, workers.length), (worker, earlier) => {
+        const isProvisional = run.work.start(early.then((names) => names.has(worker.config.name)));
+        return worker.reconcile(initialized, [...after, ...earlier], undefined, isProvisional);
+    });
 }
 
-/** Whether `--target` or `--exclude` has kept new settings from all running masters. Waits for their turns. */
-async function areMastersLeftOut({ plan }: Run, { recorded }: Changes, previous: PreviousCluster): Promise<boolean> {
-    const running = plan.masters.filter(({ name }) => previous.joined.has(name));
+/**
+ * A worker reads kubelet's settings from a ConfigMap that the masters write. If `--target` or `--exclude` has kept the new settings
+ * from every master, this returns the hosts that change all the same: they must read it again later. It waits for the masters' turns.
+ */
+async function workersBeforeMasters(
+    { plan }: Run,
+    { recorded }: Changes,
+    previous: PreviousCluster,
+): Promise<Set<string>> {
     const { hosts } = await recorded;
-    const due = running.flatMap(({ name }) => hosts.find((host) => host.name === name)?.steps ?? []);
-    const updates = due.filter(hasOtherSettings);
-    // In a rollback, the masters wait for the workers.
-    if (running.length === 0 || updates.length < running.length || beginsRollback(plan, previous)) {
-        return false;
+    const masters = hosts.filter(({ name }) => plan.masters.some((master) => master.name === name));
+    const updates = masters.flatMap(({ steps }) => steps).filter(hasOtherSettings);
+    // In a rollback, the masters wait for the workers, and kubelet's settings cannot change.
+    if (updates.length === 0 || beginsRollback(plan, previous)) {
+        return new Set();
     }
     const results = await Promise.all(updates.map(({ resource }) => resolved(resource.update).catch(() => undefined)));
-    return updates.every(({ formerUpdate }, index) => results[index] === formerUpdate);
+    const areLeftOut = updates.every(({ formerUpdate }, index) => results[index] === formerUpdate);
+    return new Set(areLeftOut ? hosts.map(({ name }) => name) : []);
 }
 
 /** All new workers join at once. */

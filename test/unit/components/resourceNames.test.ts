@@ -77,7 +77,7 @@ describe("names of a host's resources", () => {
         const found = names.map((name) => kindOf(name, nodeOf(name)));
         assert.deepEqual(
             kinds.all.filter((kind) => !found.includes(kind)),
-            ["forget-former", "rejoin", "paused", "leave"],
+            ["forget-former", "rejoin", "paused", "removals", "leave"],
         );
     });
 
