@@ -19,13 +19,15 @@ const handOver = (overridden: string) => `
 describePart("etcd leadership transfer", { hosts: masters }, () => {
     it("loses none of the writes that members forward to the leader", async () => {
         const byEtcd = lostIn(await underMoves("hold_back_writes() { :; }"));
-        const byUs = lostIn(await underMoves(""));
+        const reports = await underMoves("");
+        const byUs = lostIn(reports);
         console.log(`      (writes lost in ${moves} hand-overs, by etcd alone and here:`);
         console.log(
             `      at the successor ${byEtcd.successor} : ${byUs.successor}, at others ${byEtcd.other} : ${byUs.other})`,
         );
         assert.ok(byEtcd.successor + byEtcd.other > 0, "the load is too light to lose a write");
-        assert.deepEqual(byUs, { successor: 0, other: 0 });
+        const errors = new Set(reports.flatMap(({ failures }) => failures));
+        assert.deepEqual(byUs, { successor: 0, other: 0 }, [...errors].slice(0, 5).join("\n"));
     });
 
     /**

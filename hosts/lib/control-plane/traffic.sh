@@ -20,7 +20,12 @@ start_guard() {
   guard=$!
 }
 
-end_guard() { [ -z "$guard" ] || { kill "$guard" && wait "$guard"; } 2>/dev/null || true; }
+# A shell that gets a signal does not always run its trap, so the step removes the rule too.
+end_guard() {
+  [ -n "$guard" ] || return 0
+  { kill "$guard" && wait "$guard"; } 2>/dev/null || true
+  unblock_clients || true
+}
 
 # Runs in parallel with a step, and always ends with it. First removes a rule that an earlier run has left.
 guard_api_server() {
@@ -36,7 +41,9 @@ guard_api_server() {
     elif [ "$closed" = yes ]; then
       sleep 0.05 # the Service forwards to it as soon as it is ready
     elif [ $((SECONDS - ready_at)) -ge "$seconds_to_leave" ]; then
+      trap exit TERM # the shell now waits for nft, which could otherwise set the rule after its removal
       turn_away || log_line "the packet rule could not be set: clients may reach this API server before it is ready"
+      trap - TERM
       closed=yes
     else
       sleep 0.2

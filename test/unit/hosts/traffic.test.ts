@@ -32,6 +32,30 @@ describe("new API connections while a step restarts the API server", () => {
         assert.deepEqual(guarded("+---------"), ["6 closed", "10 open"]);
     });
 
+    for (const [when, setting] of [
+        ["while its guard sets the rule", "(touch begun; sleep 0.5; touch rule done)"],
+        ["after its guard has died", "trap - EXIT; touch rule done begun; exit"],
+    ]) {
+        it(`are accepted again if the step ends ${when}`, () => {
+            const script = `cd ${host.path}; rm -f begun rule done
+                api_server_ready() { SECONDS=$((SECONDS + 10)) && false; }
+                run() { "$@"; }
+                nft() {
+                  case $1 in
+                    --file) ${setting} ;;
+                    list) [ -e rule ] ;;
+                    delete) rm rule ;;
+                  esac
+                }
+                start_guard
+                until [ -e begun ]; do sleep 0.01; done
+                end_guard
+                until [ -e done ]; do sleep 0.01; done
+                if [ -e rule ]; then echo closed; else echo open; fi`;
+            assert.equal(host.run(["control-plane/traffic"], script).stdout, "open\n");
+        });
+    }
+
     it("are accepted again after an interrupted step", () => {
         assert.deepEqual(guarded("+++", "there"), ["0 open"]);
     });
