@@ -105,7 +105,7 @@ export const scenarios: Record<string, string> = {
     virtualMachine:
         "A worker with its own kernel, cgroup v2, AppArmor and swap: join, reboot, power cut, leave. A lab host inside it",
     virtualMaster: "The only master on such a machine: create, change the API server, take a snapshot, reboot",
-    sudoRs: "Create and destroy with sudo-rs 0.2.5, with and without a password",
+    sudoRs: "Create and destroy with sudo-rs 0.2.5",
     packages: "Packages from apt repositories, and from a bundle over HTTP",
     install:
         "The README's commands with npm 10 to 12: install, create, preview with the workflows, grow. Adopt a cluster with `init --from`",

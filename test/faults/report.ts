@@ -93,7 +93,7 @@ has not written yet. Changes of the clock are not tested, because the lab's host
 
 ## Run them
 
-\`npm run test:faults\` runs the tests that have no result for the present code, which takes hours to days. You can stop it and continue later.
+\`npm run test:faults\` runs the tests that have no result for the present code, which takes hours to days. It can be resumed.
 To find the points, its first run builds the previous Kubernetes version and runs each operation on a lab cluster, even with \`--list\`.
 
 ## Results
