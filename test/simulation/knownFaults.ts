@@ -107,6 +107,7 @@ export const mendedFaults: Record<string, Story> = {
     ],
     "a run with a new disk for a worker begins although the master that must remove its Node is off": [
         { edits: ["gives w1 a new instance"], trouble: "the host goes off", at: "m1: before the run" },
+        repeated,
     ],
     "a host is not removed if it is marked as lost again after a failed run without the mark": [
         { edits: ["loses w1"], trouble: "Ctrl-C", at: "m1: forget has ended" },
