@@ -45,7 +45,7 @@ export class LostHost {
         this.revoked = host.revoked;
         const parent = new NodeComponent(componentTypes[host.role], `${cluster}-${host.name}`, opts);
         const repetitions = pulumi.output(repeatedRemovals?.(host) ?? 0);
-        // The steps' commands show that the host has returned, so they are dropped only after that is saved.
+        // Only the steps' `delete` commands show that the host has returned. So the count is saved before they are dropped.
         const saved = repetitions.apply((input) =>
             input > 0 ? [new Bookkeeping(resourceName(cluster, host.name, "removals"), { input }, { parent })] : [],
         );

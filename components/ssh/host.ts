@@ -28,7 +28,7 @@ export interface StepInputs {
     files?: pulumi.Input<DeliveredFile[]>;
     /** Further files, from the stdout of an earlier step on this host. */
     reported?: { by: HostStep; files(report: string): pulumi.Input<DeliveredFile[]> };
-    /** Whether the next run must repeat the step. It may wait for other steps, because `planned` does not ask it. Default: no. */
+    /** Whether the next run must repeat the step. The promise may wait for earlier steps: `planned` ignores it. Default: no. */
     isProvisional?: Promise<boolean>;
     deleteArgs?: (string | number)[];
     deleteFiles?: pulumi.Input<DeliveredFile[]>;

@@ -51,7 +51,7 @@ async function workersBeforeMasters(
     const { hosts } = await recorded;
     const masters = hosts.filter(({ name }) => plan.masters.some((master) => master.name === name));
     const updates = masters.flatMap(({ steps }) => steps).filter(hasOtherSettings);
-    // In a rollback, the masters wait for the workers, and kubelet's settings cannot change.
+    // In a rollback, the masters wait for the workers, and an edit that changes the ConfigMap is refused.
     if (updates.length === 0 || beginsRollback(plan, previous)) {
         return new Set();
     }
