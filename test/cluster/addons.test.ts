@@ -179,6 +179,14 @@ describePart("add-ons", { hosts: ["m1", "w1"], creates: true }, () => {
         cluster.up({ addons: [addons.greeting, addons.kinds], network });
         assert.deepEqual([greeting("words"), greeting("more")], ["hello", "words"]);
         assert.equal(cluster.kubectl("get", "samples", "--output=name"), "");
+        // The run does not wait for the deletion, and a DaemonSet stays until its pods are gone.
+        cluster.kubectl(
+            "wait",
+            "--for=delete",
+            "--namespace=kube-flannel",
+            "daemonset/kube-flannel-ds",
+            "--timeout=60s",
+        );
         assert.doesNotMatch(cluster.kubectl("get", "daemonsets", "--all-namespaces"), /flannel/);
     });
 
