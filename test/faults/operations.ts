@@ -29,7 +29,8 @@ export interface Operation {
     adds?: FileMatcher;
 }
 
-const ofMaintain: FileMatcher = (host, file) => host === worker && file === "/etc/kubeadm-ha/certificates-until";
+const ofMaintain: FileMatcher = (host, file) =>
+    file === (host === worker ? "/etc/kubeadm-ha/certificates-until" : "/var/lib/kubeadm-ha/settings-applied");
 const ofUpgrade = /^\/var\/lib\/kubeadm-ha\/(last-upgrade|snapshots\/before-[\d.]+\.(conf|db))$/;
 const ofTimer = /^\/var\/lib\/kubeadm-ha\/snapshots\/[\dT-]+Z\.(conf|db)$/;
 

@@ -24,6 +24,13 @@ describe("files after a repaired fault", () => {
         assert.deepEqual(differences(upgraded, created, ignoredIn("change settings")), [`w1: ${until} is missing`]);
     });
 
+    it("may differ by a master's record of an earlier change of settings", () => {
+        const changed = { m2: [until, "/var/lib/kubeadm-ha/settings-applied"], w1: [] };
+        assert.deepEqual(differences(created, changed, ignoredIn("replace")), []);
+        assert.deepEqual(differences(changed, created, ignoredIn("shrink")), []);
+        assert.equal(differences(changed, created, ignoredIn("change settings")).length, 1);
+    });
+
     it("may include a master's regular snapshots", () => {
         assert.deepEqual(differences(created, { m2: [until, regular] }, ignoredIn("upgrade")), []);
     });
