@@ -33,6 +33,8 @@ const ofMaintain: FileMatcher = (host, file) =>
     file === (host === worker ? "/etc/kubeadm-ha/certificates-until" : "/var/lib/kubeadm-ha/settings-applied");
 const ofUpgrade = /^\/var\/lib\/kubeadm-ha\/(last-upgrade|snapshots\/before-[\d.]+\.(conf|db))$/;
 const ofTimer = /^\/var\/lib\/kubeadm-ha\/snapshots\/[\dT-]+Z\.(conf|db)$/;
+// After a kill or a full disk, a step cannot tell its own changes from edits by hand, so it keeps copies (edits.sh).
+const ofPossibleEdit = /^\/var\/lib\/kubeadm-ha\/settings-edited\/.*\.[\da-f]{8}$/;
 
 const three = { masters: ["m1", "m2", "m3"], idleTimeoutHours: 24 };
 const one = { masters: ["m2"], idleTimeoutHours: 24 };
@@ -94,8 +96,8 @@ export const operations: Operation[] = [
 ];
 
 /**
- * Matches the files that only other operations or the snapshot timer add. Tests share a cluster, so those may have run
- * before, or not. A host that leaves must lose these files.
+ * Matches the files that only other operations, the snapshot timer or an interruption add. Tests share a cluster, so
+ * those may have happened before, or not. A host that leaves must lose these files.
  */
 export function dependsOnHistory(operation: Operation, from: ClusterState | undefined): FileMatcher {
     const { masters } = operation.target(from);
@@ -103,7 +105,9 @@ export function dependsOnHistory(operation: Operation, from: ClusterState | unde
     const ofOthers: FileMatcher = (host, file) =>
         !operation.adds?.(host, file) && operations.some(({ adds }) => adds?.(host, file));
     return (host, file) =>
-        (staying.includes(host) && ofOthers(host, file)) || (masters.includes(host) && ofTimer.test(file));
+        (staying.includes(host) && ofOthers(host, file)) ||
+        (masters.includes(host) && ofTimer.test(file)) ||
+        ([...masters, worker, loadBalancer].includes(host) && ofPossibleEdit.test(file));
 }
 
 /** Masters that the cluster does not use. */

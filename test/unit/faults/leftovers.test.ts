@@ -31,6 +31,13 @@ describe("files after a repaired fault", () => {
         assert.equal(differences(changed, created, ignoredIn("change settings")).length, 1);
     });
 
+    it("may include copies of files that a person could have edited after the fault, but only in the cluster", () => {
+        const copy = "/var/lib/kubeadm-ha/settings-edited/var/lib/kubelet/config.yaml.e4be271d";
+        assert.deepEqual(differences(created, { m2: [until, copy], w1: [copy] }, ignoredIn("upgrade")), []);
+        assert.equal(differences({ m1: [] }, { m1: [copy] }, ignoredIn("shrink")).length, 1);
+        assert.equal(differences(created, { w1: [`${copy}.tmp`] }, ignoredIn("upgrade")).length, 1);
+    });
+
     it("may include a master's regular snapshots", () => {
         assert.deepEqual(differences(created, { m2: [until, regular] }, ignoredIn("upgrade")), []);
     });
