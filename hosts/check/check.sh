@@ -64,7 +64,7 @@ tell_facts() {
 
 firewalls() {
   active_firewalls
-  if iptables --list-rules INPUT 2>/dev/null | grep -q -e '^-P INPUT DROP'; then echo iptables; fi
+  if iptables --list-rules INPUT 2>/dev/null | grep -e '^-P INPUT DROP' >/dev/null; then echo iptables; fi
 }
 
 check_role() {

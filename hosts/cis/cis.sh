@@ -28,7 +28,7 @@ print_arguments() {
 encryption_provider() {
   local file
   file=$(sed -n 's/^    - --encryption-provider-config=//p' $kubernetes/manifests/kube-apiserver.yaml 2>/dev/null)
-  [ -z "$file" ] || sed -n '/providers:/,$p' "$file" | sed -nE 's/^ *- *([a-z]+):.*/\1/p' | head -n 1
+  [ -z "$file" ] || sed -n '/providers:/,$p' "$file" | sed -nE 's/^ *- *([a-z]+):.*/\1/p' | sed -n 1p
 }
 
 printf 'fact\trole\t%s\n' "$ROLE"

@@ -44,7 +44,7 @@ pod_network() {
   list_pods "$1" <<<"$workloads" || return
   list_failed_sandboxes || return
   awk -F '\t' '$2 == "proxy" && $6 > 0 { exit 1 }' <<<"$daemon_sets" && { tell_proxy_settings || return; }
-  printf 'fact\tcni-file\t%s\n' "$(find /etc/cni/net.d -maxdepth 1 -regex '.*\.\(conf\|conflist\|json\)' -printf '%f\n' | sort | head -n 1)"
+  printf 'fact\tcni-file\t%s\n' "$(find /etc/cni/net.d -maxdepth 1 -regex '.*\.\(conf\|conflist\|json\)' -printf '%f\n' | sort | sed -n 1p)"
 }
 
 # ask_in_time ARGUMENT…: runs kubectl until the deadline of tell_pod_network.

@@ -170,7 +170,7 @@ way_to_restore() {
   can_restore "$1" || return 0
   if is_replaceable "$1" && [ "$ROLE" != worker ]; then
     copy_repaired_files "$here/repaired" "$1"
-    loss=$(check_losses "$here/repaired" | head -n 1 | cut -f2-)
+    loss=$(check_losses "$here/repaired" | sed -n 1p | cut -f2-)
   fi
   if [ -n "$loss" ]; then printf 'harmful\t%s' "$loss"; else echo restorable; fi
 }
@@ -248,7 +248,7 @@ members() {
 tell_certificates() {
   local ca
   fact certificates-end "$(first_end)"
-  fact cas-end "$(for ca in /etc/kubernetes/pki/{ca,front-proxy-ca,etcd/ca}.crt; do [ ! -e "$ca" ] || end_of "$ca" "$(<"$ca")"; done | sort -n | head -n 1)"
+  fact cas-end "$(for ca in /etc/kubernetes/pki/{ca,front-proxy-ca,etcd/ca}.crt; do [ ! -e "$ca" ] || end_of "$ca" "$(<"$ca")"; done | sort -n | sed -n 1p)"
 }
 
 tell_cluster() {

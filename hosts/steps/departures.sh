@@ -20,7 +20,7 @@ departing() { awk 'NR == FNR { stays[$2]; next } !($2 in stays) && $1 != "lost"'
 # A master with stacked etcd is ready only if its own member is, and that needs a quorum.
 master_ready() { curl --silent --insecure --max-time 3 --output /dev/null --fail "https://$1/readyz"; }
 
-is_back_end() { back_ends_of "$nginx_conf" | grep -qxF "$1"; }
+is_back_end() { back_ends_of "$nginx_conf" | grep -xF "$1" >/dev/null; }
 
 # ask_node NAME [API-SERVER]: prints the API server's answer about this Node; if it exists, the columns of `kubectl get node`.
 # Default: an API server behind this load balancer. All of them have the name "kubernetes", but perhaps not that of a new
@@ -42,7 +42,7 @@ host_runs() { is_port_open "$1" || is_port_open "$2"; }
 # This host cannot ask etcd, so it sees no alarm. The step `leave` does, and checks the quorum again.
 refuse_too_few_masters() {
   local role name address port api_server members=0 healthy=0 needed condition conditions='' dead=''
-  [ "$ETCD" = stacked ] && departing | grep -q '^master ' || return 0
+  [ "$ETCD" = stacked ] && departing | grep '^master ' >/dev/null || return 0
   # Before the cluster is initialized there is no etcd.
   has_cluster || return 0
   while read -r role name address port api_server; do

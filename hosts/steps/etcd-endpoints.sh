@@ -64,7 +64,7 @@ update_kubeadm_config() {
   rm -f "$config" "$config.old"
 }
 
-api_server_restarted() { has_command_of kube-apiserver "$(containers_of kube-apiserver | head -n 1)" && api_server_ready; }
+api_server_restarted() { has_command_of kube-apiserver "$(containers_of kube-apiserver | sed -n 1p)" && api_server_ready; }
 
 # An interrupted step may have written the manifest just now. A second file does not fail a step that restarts nothing.
 api_server_settled() { if [ -n "$(second_manifests kube-apiserver)" ]; then api_server_ready; else api_server_restarted; fi; }

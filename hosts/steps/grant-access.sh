@@ -37,7 +37,7 @@ correct_new_cluster() (
 # A kubeconfig with a lower number was revoked, and would get its rights back.
 refuse_former_administrator() {
   local present=$administrators wanted
-  wanted=$(grep -o 'kubeadm-ha:administrators-[0-9]*' "$rules" | head -n 1)
+  wanted=$(grep -o 'kubeadm-ha:administrators-[0-9]*' "$rules" | sed -n 1p)
   [ "${wanted##*-}" -ge "${present##*-}" ] 2>/dev/null || [ -z "$present" ] \
     || die "pki.administrator is ${wanted##*-}, but was ${present##*-}: a revoked kubeconfig would be valid again" "set it to ${present##*-} or more"
 }

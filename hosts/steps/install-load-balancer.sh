@@ -17,7 +17,7 @@ set -euo pipefail
 
 readonly host_conf=/etc/kubeadm-ha/load-balancer.conf
 
-has_stream_module() { command -v nginx >/dev/null && find -L /etc/nginx/modules-enabled -name '*stream.conf' -type f 2>/dev/null | grep -q .; }
+has_stream_module() { command -v nginx >/dev/null && find -L /etc/nginx/modules-enabled -name '*stream.conf' -type f 2>/dev/null | grep . >/dev/null; }
 
 install_nginx() {
   local had_nginx=no

@@ -25,7 +25,7 @@ get_newest_snapshot() {
     fetch_snapshot "$name" "$test_folder"
     return
   fi
-  name=$(newest_first '[0-9]*' | head -n 1)
+  name=$(newest_first '[0-9]*' | sed -n 1p)
   name=$(basename "${name%.db}")
   [ -n "$name" ] || die "there is no regular snapshot yet, and those from before a change are not tested" "take one with 'npx kubeadm-ha snapshot'"
   (umask 077 && mkdir -p "$test_folder")

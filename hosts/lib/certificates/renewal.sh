@@ -38,7 +38,7 @@ end_of() {
   date --date "${end#*=}" +%s
 }
 
-first_end() { certificate_ends | sort -n | head -n 1; }
+first_end() { certificate_ends | sort -n | sed -n 1p; }
 
 date_of() { date --utc --date "@$1" +%FT%TZ; }
 

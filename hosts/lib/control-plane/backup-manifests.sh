@@ -121,6 +121,6 @@ ill_components() {
 words_of() {
   local component
   for component in $1; do
-    crictl logs --tail 3 "$(crictl ps --all --label io.kubernetes.pod.namespace=kube-system --name "^$component\$" --quiet | head -n 1)" 2>&1 | sed "s/^/$component: /" || true
+    crictl logs --tail 3 "$(crictl ps --all --label io.kubernetes.pod.namespace=kube-system --name "^$component\$" --quiet | sed -n 1p)" 2>&1 | sed "s/^/$component: /" || true
   done
 }

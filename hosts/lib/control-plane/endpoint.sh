@@ -38,8 +38,8 @@ answer_to_new_endpoint() {
 # refuse_certificate_without NAME: clients that use the previous endpoint would no longer trust the API server.
 refuse_certificate_without() {
   local certificate=$given$serving_pki/apiserver.crt
-  openssl x509 -in "$certificate" -noout -checkhost "$1" 2>/dev/null | grep -q ' does match ' \
-    || openssl x509 -in "$certificate" -noout -checkip "$1" 2>/dev/null | grep -q ' does match ' \
+  openssl x509 -in "$certificate" -noout -checkhost "$1" 2>/dev/null | grep ' does match ' >/dev/null \
+    || openssl x509 -in "$certificate" -noout -checkip "$1" 2>/dev/null | grep ' does match ' >/dev/null \
     || die "the endpoint changes to $ENDPOINT, and the new certificate of this API server lacks the name of the present one, $1" \
       "add $1 to kubeadm.clusterConfiguration.apiServer.certSANs for as long as clients use it"
 }

@@ -40,7 +40,7 @@ other_masters() {
 
 others_ready() {
   local others
-  others=$(other_masters) && ! grep -v ' True$' <<<"$others" | grep -q .
+  others=$(other_masters) && ! grep -v ' True$' <<<"$others" | grep . >/dev/null
 }
 
 # Stops the API server gracefully: clients and the Service `kubernetes` move to the other masters while it still

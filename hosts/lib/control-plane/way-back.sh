@@ -27,7 +27,7 @@ another_master_is_older() {
   local masters
   masters=$(kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=30s get nodes --selector node-role.kubernetes.io/control-plane \
     --output 'jsonpath={range .items[*]}{.metadata.name} {.status.nodeInfo.kubeletVersion}{"\n"}{end}' 2>>"$STEP_LOG") || return 1
-  grep -v "^$NODE_NAME " <<<"$masters" | grep -q " v$KUBERNETES_VERSION\$"
+  grep -v "^$NODE_NAME " <<<"$masters" | grep " v$KUBERNETES_VERSION\$" >/dev/null
 }
 
 require_begun_rollback() {

@@ -57,7 +57,7 @@ answers_or_is_removed() { answers_health https://127.0.0.1:2379 || log_says_remo
 
 log_says_removed() {
   local words
-  words=$(crictl ps --all --quiet --name '^etcd$' | head -n 2 | xargs --no-run-if-empty --max-args 1 crictl logs --tail 100 2>&1) || true
+  words=$(crictl ps --all --quiet --name '^etcd$' | sed -n 1,2p | xargs --no-run-if-empty --max-args 1 crictl logs --tail 100 2>&1) || true
   [[ $words == *"the member has been permanently removed from the cluster"* ]]
 }
 

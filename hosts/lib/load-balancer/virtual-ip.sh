@@ -32,7 +32,7 @@ peer_leads_to_cluster() {
 # accepts_connections ADDRESS PORT
 accepts_connections() { timeout 1 bash -c ": >/dev/tcp/$1/$2" 2>/dev/null; }
 
-has_address() { ip -o -4 address show to "$1" | grep -q .; }
+has_address() { ip -o -4 address show to "$1" | grep . >/dev/null; }
 
 # mac_of ADDRESS PORT INTERFACE: prints the MAC address that answers for it in this network; nothing if none does.
 mac_of() {

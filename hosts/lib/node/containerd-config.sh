@@ -29,7 +29,7 @@ containerd_is_configured() {
     || { cmp -s "$own_containerd_config.new" "$own_containerd_config" && imports_own_config "$containerd_config"; }
 }
 
-imports_own_config() { grep -v '^ *#' "$1" 2>/dev/null | grep -qF "$own_containerd_config"; }
+imports_own_config() { grep -v '^ *#' "$1" 2>/dev/null | grep -F "$own_containerd_config" >/dev/null; }
 
 # Writes the new files next to the present ones. Only root may read them, because settings can contain passwords of
 # registries.

@@ -82,7 +82,7 @@ rejection_by() {
 values_of() { sed -n -e "s/^--$1=//p" -e "/^--$1\$/{n;p}" <<<"$2"; }
 
 # argument_in ERROR: prints the argument or feature gate that kubelet's error names, if there is one.
-argument_in() { grep -oE -- '--[a-z][a-z0-9_-]+|\b([A-Z]+[a-z0-9]+){2,}[A-Z]*\b' <<<"$1" | head -n 1 || true; }
+argument_in() { grep -oE -- '--[a-z][a-z0-9_-]+|\b([A-Z]+[a-z0-9]+){2,}[A-Z]*\b' <<<"$1" | sed -n 1p || true; }
 
 # files_with_argument UNIT ERROR: prints the files that have it.
 files_with_argument() {

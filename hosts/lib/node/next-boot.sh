@@ -137,7 +137,7 @@ check_boot_hosts_file() {
 cloud_init_writes_hosts() {
   [ -d /etc/cloud ] && [ ! -e /etc/cloud/cloud-init.disabled ] || return 1
   { grep -hs '^manage_etc_hosts:' /etc/cloud/cloud.cfg{,.d/*.cfg} /var/lib/cloud/instance/{vendor-,}cloud-config.txt || true; } \
-    | tail -n 1 | grep -qiE "^[a-z_]+: *['\"]?(true|yes|on|1|template)"
+    | tail -n 1 | grep -iE "^[a-z_]+: *['\"]?(true|yes|on|1|template)" >/dev/null
 }
 
 # has_name NAME HOSTS-FILE…

@@ -129,8 +129,8 @@ update_lists() {
     apt_update -o Dir::Etc::sourcelist="$list" -o Dir::Etc::sourceparts=- -o APT::Get::List-Cleanup=0 \
       -o APT::Update::Error-Mode=any && continue
     local entry key
-    entry=$(grep -hE '^(deb |URIs:)' "$list" | sed 's/^deb \(\[[^]]*\] \)\?//' | head -n 1)
-    key=$(sed -En 's/^[^#]*signed-by(=|: *)(\/[^] ]*).*/\2/Ip' "$list" | head -n 1)
+    entry=$(grep -hE '^(deb |URIs:)' "$list" | sed 's/^deb \(\[[^]]*\] \)\?//' | sed -n 1p)
+    key=$(sed -En 's/^[^#]*signed-by(=|: *)(\/[^] ]*).*/\2/Ip' "$list" | sed -n 1p)
     rm -f "$own_lists"-*.list
     ! has_expired_key || die "the signing key ${key:+$key }of $entry has expired" "$(advice_on_expired_key "$list")"
     die "apt-get update failed for $entry" "check URL, suite and signing key under packages"

@@ -36,7 +36,7 @@ enable_stream_module() { :; }
 is_as_packaged() {
   local sum
   sum=$(md5sum <"$1")
-  command -v dpkg-query >/dev/null && dpkg-query --show --showformat='${Conffiles}\n' 2>>"$STEP_LOG" | grep -qF " $1 ${sum%% *}"
+  command -v dpkg-query >/dev/null && dpkg-query --show --showformat='${Conffiles}\n' 2>>"$STEP_LOG" | grep -F " $1 ${sum%% *}" >/dev/null
 }
 
 refresh_package_lists() { apt_update --quiet; }
@@ -137,7 +137,7 @@ removes_only_replaceable() {
   done
 }
 
-has_lists() { find /var/lib/apt/lists -maxdepth 1 -name '*_Packages*' 2>/dev/null | grep -q .; }
+has_lists() { find /var/lib/apt/lists -maxdepth 1 -name '*_Packages*' 2>/dev/null | grep . >/dev/null; }
 
 # removed_by_install PACKAGE-OR-OPTION…: prints the packages that apt-get would remove.
 removed_by_install() { apt-get install --simulate "$@" 2>>"$STEP_LOG" | sed -n 's/^Remv \([^ ]*\).*/\1/p' | paste -sd ' '; }

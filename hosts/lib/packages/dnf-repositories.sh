@@ -30,7 +30,7 @@ unreadable_repositories() {
   for url in "$(kubernetes_rpms)" $(! needs_containerd_repository || containerd_rpms); do
     said=$(with_proxy timeout 100 dnf makecache --refresh --repofrompath "kubeadm-ha-check,$url" --repo kubeadm-ha-check \
       --setopt={cachedir,logdir,persistdir}="$1" --setopt='*.skip_if_unavailable=False' --setopt={retries=1,timeout=15} 2>&1) && continue
-    said=$(sed -n 's/^ *- //p' <<<"$said" | head -n 1 | grep . || tail -n 1 <<<"$said")
+    said=$(sed -n 's/^ *- //p' <<<"$said" | sed -n 1p | grep . || tail -n 1 <<<"$said")
     echo "$url ${said:-no answer}"
   done
 }

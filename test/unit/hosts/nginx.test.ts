@@ -78,6 +78,13 @@ describe("load balancer before masters have joined", () => {
         );
     });
 
+    it("counts a master as a backend, however many others follow it", () => {
+        place(Array.from({ length: 2000 }, (_, at) => `m${at + 1}`));
+        const functions = host.read("scripts/steps/departures.sh").replace(/\ntrap [\s\S]*/, "");
+        const counts = (name) => run(`${functions}\nis_back_end ${name}:6443 && echo yes || echo no`);
+        assert.deepEqual(["m1", "m0"].map(counts), ["yes", "no"]);
+    });
+
     it("speaks of departures only if a host leaves", () => {
         const departures = (...names: string[]): string => {
             const roster = names.map((name) => `worker ${name} ${name} 22\n`).join("");
