@@ -2,6 +2,7 @@
 # Source: https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-reset/
 set -euo pipefail
 . "$STEP_LIB/core/cluster-id.sh"
+. "$STEP_LIB/core/edits.sh"
 . "$STEP_LIB/core/hold.sh"
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
@@ -51,6 +52,7 @@ else
   close_firewall node
   remove_network_manager_settings
   remove_registry_cas
+  rm -f "$known_reverts"
 fi
 end_together_again
 remove_swap_drop_in # after a boot, a kubelet without a cluster starts again and again

@@ -10,9 +10,11 @@ readonly marker_table=(
   removed:{upgrade,upgrade.first,upgrade.rollback,last-upgrade,maintenance,last-maintenance,containerd-upgrade,containerd-config-found}
   removed:{settings-applied,rotation,expired,restoring,kept-settings,kept-settings.new,drained,cordoned-to-leave,coredns-patch.json}
   # These have the Secrets of a cluster that this host no longer belongs to.
-  removed:{snapshots,before-repair,settings-edited,settings-reverts,'etcd-before-recovery-*'}
+  removed:{snapshots,before-repair,settings-edited,'etcd-before-recovery-*'}
   # The reset itself needs these. It removes each when it is done with it.
   needed:{cluster-id,holds,etcd-data,nothing-to-retain,foreign-files.tar,'firewall-of*',registry-cas}
+  # From `prepare`, which does not run again before a failed join is repeated. The step `reset` removes it.
+  needed:settings-reverts
   # Ways back, and the list of the files of other programs.
   kept:{retained,undoing-reset,removed-files.tar,before-adoption,foreign-files}
   # Of the packages and the container runtime, which stay.
