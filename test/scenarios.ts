@@ -70,7 +70,7 @@ export function filesOf(name: string): string[] {
 export const scenarios: Record<string, string> = {
     cluster: "Create, grow to five masters, lose the first one, shrink, change a setting, restore a snapshot, destroy",
     lifeCycle:
-        "With an application: update from the last release, change settings and encryption, kill the engine, grow, upgrade and go back, rotate the CAs, restore a snapshot, and pass [some conformance cases](conformance.md#after-changes)",
+        "With an application: update from the last release, change settings and encryption, kill the engine, grow, upgrade and go back, rotate the CAs, restore a snapshot, and pass [94 conformance cases](../test/conformance/subset.ts)",
     membership:
         "An interrupted `kubeadm init`, hosts of another cluster, drains, a failed join, lost objects, snapshots in S3 and the loss of all hosts, a lost quorum, and masters that are replaced and removed",
     externalEtcd:

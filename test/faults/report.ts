@@ -98,7 +98,7 @@ To find the points, its first run builds the previous Kubernetes version and run
 
 ## Results
 
-The results are a sample of the many thousands of combinations of fault and point. \`--seed NUMBER --cells NUMBER\` draws such a sample.
+The results are a sample of many thousands of combinations of fault and point, drawn with \`--seed NUMBER --cells NUMBER\`.
 The table counts only the version that was tested last, which [results.jsonl](../test/faults/results.jsonl) names. **It says nothing about later changes of the steps.**
 
 ${count("ok")} faults were repaired, ${count("wrong")} were not.
