@@ -1,9 +1,6 @@
 import { loadBalancerType } from "./clusterTypes";
 import type { Role } from "./steps";
 
-// Programs may import it from this path.
-export { formerIdentity } from "./earlierStates";
-
 /** Types of the components for nodes. They are part of every step's URN: never change them. */
 export const masterType = "kubeadm:index:JoiningMaster";
 export const etcdMemberType = "kubeadm:index:EtcdMember";

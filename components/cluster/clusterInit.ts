@@ -1,2 +1,0 @@
-// Programs may import this path.
-export { FirstMaster as ClusterInit, type InitArgs } from "./firstMaster";

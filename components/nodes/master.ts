@@ -1,2 +1,0 @@
-// Programs may import this path.
-export { certificatesEnd, JoiningMaster as Master, reversedUpgrade } from "./joiningMaster";
