@@ -5,6 +5,7 @@ config:
   kubeadm-ha:cluster:
     kubernetesVersion: 1.37.2
     runner: command
+    protect: false
     ssh: {privateKeyFile: .state/lab/dev/id_ed25519, knownHosts: .state/lab/dev/known_hosts}
     loadBalancer: {host: 10.77.0.10}
     masters:

@@ -1,6 +1,6 @@
 import { settingsOfProfile } from "./defaults/cisProfile";
 import { isNamedList, isTree } from "./defaults/merge";
-import { type KeptSettings, withDefaultsOfNewClusters } from "./newClusterDefaults";
+import { type Protections, safeDefaults } from "./safeDefaults";
 import type { ClusterConfig } from "./schema/cluster";
 import { ConfigError } from "./validation/configError";
 import { masked, maskedValue } from "./validation/secrets";
@@ -24,15 +24,16 @@ export interface EffectiveSetting {
  */
 export function effectiveConfig(
     input: ClusterConfig,
-    outputs: KeptSettings & { endpoint?: unknown },
+    outputs: Protections & { endpoint?: unknown },
     masterCount?: number,
 ): EffectiveSetting[] {
-    const complete = withDefaultsOfNewClusters(input, outputs);
+    const past = { isNew: outputs.endpoint === undefined, completed: outputs.encryption };
+    const complete = { ...input, ...safeDefaults(input, () => past) };
     const checked = check(complete, masterCount);
     if ("mistakes" in checked) {
         throw new ConfigError(checked.mistakes);
     }
-    const [given, kept] = [leavesOf(input), leavesOf(complete)];
+    const [given, withDefaults] = [leavesOf(input), leavesOf(complete)];
     // An empty mapping stands for all defaults below it.
     const has = (leaves: Leaf[], path: string) =>
         leaves.some(([one, value]) => one === path || (isTree(value) && isAtOrBelow(path, one)));
@@ -44,10 +45,8 @@ export function effectiveConfig(
         if (has(given, path)) {
             return "stack file";
         }
-        if (has(kept, path)) {
-            return outputs.endpoint === undefined
-                ? "default of new clusters"
-                : "the cluster has had it since its creation";
+        if (has(withDefaults, path)) {
+            return "on unless it is switched off";
         }
         return ofProfile.filter((one) => isAtOrBelow(path, one.path)).at(-1)?.source ?? "default";
     };

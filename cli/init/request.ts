@@ -68,7 +68,7 @@ export function requestOf(options: InitOptions): Request {
             ...(options.sshConfig && { configFile: path(options.sshConfig) }),
         },
     };
-    const defaults = { kubernetesVersion: exampleVersion, protect: true, ssh: { knownHosts: "./known_hosts" } };
+    const defaults = { kubernetesVersion: exampleVersion, ssh: { knownHosts: "./known_hosts" } };
     const ofFile = options.settings === undefined ? {} : readSettings(options.settings);
     const settings = merge(merge(defaults, ofFile), ofFlags);
     if (!hosts.some(({ role }) => role === "master") && !settings.masters) {

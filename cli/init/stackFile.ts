@@ -10,7 +10,6 @@ import { secretPlaceholder } from "./carriedSecrets";
 const comments: Record<string, string> = {
     kubernetesVersion: "To upgrade, change this and run 'pulumi up'.",
     runner: "",
-    protect: "While this is true, 'pulumi destroy' refuses.",
     ssh: "The key of each host must be in knownHosts.",
     endpoint: "",
     virtualIp: "",

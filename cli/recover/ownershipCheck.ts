@@ -4,7 +4,7 @@ import { etcdEndpoints, lostMembers, memberEndpoint } from "../../components/hos
 import type { Asked } from "../../components/hostReport/askHosts";
 import { type FailedAt, failedAtInWords, mayBeLost } from "../../components/ssh/failure";
 import type { ClusterPlan } from "../../config/clusterPlan";
-import type { KeptSettings } from "../../config/newClusterDefaults";
+import type { Protections } from "../../config/safeDefaults";
 import type { ClusterConfig } from "../../config/schema/cluster";
 import { newest } from "../../config/upgradePolicy";
 import { inCluster, type Ownership, releasesIn } from "./ownership";
@@ -20,7 +20,7 @@ export interface FoundCluster {
     api: Ownership;
     formerId?: string;
     /** What the cluster has, although the stack file need not say so. */
-    kept: KeptSettings;
+    kept: Protections;
     /** Workers that the stack file does not have. */
     unlisted: string[];
 }
@@ -83,9 +83,10 @@ export function foundCluster(
     }
     const { audit, encrypted, key } = masters[0].answer;
     const [generation] = generationsOf(key);
-    const kept: KeptSettings = {
+    const phase = generation === 0 ? { generation, rotate: "read" as const } : { generation };
+    const kept: Protections = {
         ...(audit[0]?.endsWith("/kubeadm-ha-audit-policy.yaml") && { audit: "metadata" }),
-        ...(key.length > 0 && { encryption: { resources: encrypted, generation } }),
+        ...(key.length > 0 && { encryption: { resources: encrypted, ...phase } }),
     };
     const listed = [...members, ...plan.lost].map(({ name }) => name);
     const unlisted = (role: string): string[] =>
@@ -97,7 +98,7 @@ export function foundCluster(
         ...disagreements(masters),
         ...otherSettings(plan, members, masters[0].answer),
         ...otherNetwork(plan, network, api as Ownership),
-        ...otherEncryption(encryption as ClusterPlan["encryption"], masters),
+        ...otherEncryption(encryption, masters),
         ...[...unlisted("master").map((name) => `master ${name}`), ...unlistedMembers(plan, masters)].map(
             (what) => `The stack file lacks the ${what}. List it; if it will not come back, with 'lost: true'.`,
         ),

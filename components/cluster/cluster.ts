@@ -1,6 +1,6 @@
 import type { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
-import { type KeptSettings, keptSettings } from "../../config/newClusterDefaults";
+import type { Protections } from "../../config/safeDefaults";
 import { grantAccess } from "../addons/access";
 import type { Addons } from "../addons/addons";
 import { publishCaBundle } from "../addons/caBundle";
@@ -189,8 +189,8 @@ export class KubeadmCluster extends pulumi.ComponentResource {
     readonly upgradeOrder: string;
     /** host:port of each master's API server: what a user-provided load balancer must forward to. */
     readonly backends: string[];
-    /** Settings that the next `pulumi up` keeps if the configuration does not have them. */
-    readonly kept: KeptSettings;
+    /** `audit` and `encryption` as this run applies them, with their defaults. */
+    readonly protections: Protections;
     /** The administrator's kubeconfig, a secret. */
     readonly kubeconfig: pulumi.Output<string>;
     /** Kubeconfig for people who log in with kubelogin. It contains no secret. Only with `oidc`. */
@@ -227,7 +227,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
 
     constructor(name: string, args: KubeadmClusterArgs, opts?: pulumi.ComponentResourceOptions) {
         guardProgram(name, args, opts);
-        const inputs = readInputs(name, args);
+        const inputs = readInputs(name, args, opts);
         const resources: pulumi.Resource[] = [];
         super(clusterType, name, factsForPlan(inputs), withTransformations(opts, resources, inputs.recovery));
         requireResourceFields(this, opts?.parent);
@@ -260,7 +260,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
             accepted.apply(() => parts.finished),
         );
         this.upgradeOrder = upgradeOrder(plan);
-        this.kept = keptSettings(plan);
+        this.protections = { audit: plan.audit, encryption: plan.encryption };
         this.registerOutputs({
             endpoint: plan.endpoint,
             kubeconfig: this.kubeconfig,

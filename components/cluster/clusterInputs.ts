@@ -1,6 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type ClusterPlan, planCluster } from "../../config/clusterPlan";
 import type { Tree } from "../../config/files/tree";
+import { type Protections, safeDefaults } from "../../config/safeDefaults";
 import type { ClusterConfig } from "../../config/schema/cluster";
 import type { SshSecrets } from "../../config/sshSecrets";
 import { rememberedSecrets } from "../../config/validation/secrets";
@@ -13,9 +14,12 @@ import { authenticating } from "../hostFiles/authentication";
 import { refusingRevokedNodes } from "../hostFiles/revocation";
 import { requireEtcdClientKey } from "../pki/etcdClient";
 import type { RecoveredValues } from "../pki/recovered";
+import { stateAtOnce } from "../pulumi/stateAtOnce";
 import { unknownText } from "../ssh/projectFiles";
 import { SshAccess } from "../ssh/sshAccess";
+import { pastOf, previousByName } from "./clusterPast";
 import type { AppliedConfig } from "./clusterRecord";
+import type { PreviousCluster } from "./previousCluster";
 import { Recovery } from "./recovery";
 import { chooseRunner, type Runner } from "./runnerChoice";
 
@@ -38,6 +42,8 @@ export interface KubeadmClusterArgs extends ClusterConfig, SshSecrets {
 export interface ClusterInputs extends Pick<KubeadmClusterArgs, "unknown" | "etcdClientKey" | "s3SecretAccessKey"> {
     name: string;
     plan: ClusterPlan;
+    /** What the plan has although the configuration does not. */
+    defaults: Protections;
     applied: AppliedConfig;
     runner: Runner;
     access: SshAccess;
@@ -61,23 +67,31 @@ export function factsForPlan({ access }: ClusterInputs): pulumi.Inputs {
     return access.lacksFiles ? { missingLogin: unknownText } : {};
 }
 
-/** Registers nothing. @throws ConfigError */
-export function readInputs(name: string, args: KubeadmClusterArgs): ClusterInputs {
+/** Registers nothing. @throws ConfigError, or RunError if a default needs the state, and that cannot be read */
+export function readInputs(name: string, args: KubeadmClusterArgs, opts?: pulumi.ResourceOptions): ClusterInputs {
     const { masterCount, machines, unknown, recovered, etcdClientKey, s3SecretAccessKey, ...rest } = args;
     const { sshPrivateKey, sshPrivateKeyPassword, sudoPassword, sudoPasswords, ...config } = rest;
     const recovery = recovered && new Recovery(name, recovered);
-    const planned = loggingRequests(authenticating(refusingRevokedNodes(planCluster(config, masterCount, name))));
+    const configured = planCluster(config, masterCount, name);
+    const previous = (): PreviousCluster => previousByName(stateAtOnce(), name, opts?.aliases);
+    const defaults = safeDefaults(config, () => pastOf(previous(), stateAtOnce(), recovery));
+    const planned = loggingRequests(authenticating(refusingRevokedNodes({ ...configured, ...defaults })));
     const plan = recovery?.withRouterId(planned) ?? planned;
     recovery?.refuseNewEtcdMembers(plan);
     requireEtcdClientKey(plan, etcdClientKey);
     requireSecretAccessKey(plan, s3SecretAccessKey);
-    const runner = chooseRunner(plan);
+    const runner = chooseRunner(plan, () => previous().steps);
     const secrets = { sshPrivateKey, sshPrivateKeyPassword, sudoPassword, sudoPasswords };
     const access = new SshAccess(plan, secrets, machines, runner.name);
-    const applied: AppliedConfig = { config, masterCount, secrets: [...rememberedSecrets()] };
+    const applied: AppliedConfig = {
+        config: { ...config, ...defaults },
+        masterCount,
+        secrets: [...rememberedSecrets()],
+    };
     return {
         name,
         plan,
+        defaults,
         applied,
         runner,
         access,

@@ -7,7 +7,7 @@ import type { Secret } from "../../config/validation/secrets";
  * Each release has a higher one than those before it, which lack its guards and so must refuse its states.
  * test/unit/components/stateFormat.test.ts checks that.
  */
-export const stateFormat = 3;
+export const stateFormat = 4;
 
 /** What the state keeps about a cluster, as the output `record` of its component. */
 export interface ClusterRecord {

@@ -26,6 +26,6 @@ export function joinsBeforeEncryption(run: Run, joins: HostStep[], own: HostStep
 }
 
 /** An interrupted run may have left other keys on a master, but only after the state has got the step that prepares it. */
-function isFirstRun({ isRead, previous }: LastState): boolean {
-    return isRead && !previous.hasRun && previous.steps.length === 0;
+function isFirstRun({ previous }: LastState): boolean {
+    return !previous.hasRun && previous.steps.length === 0;
 }

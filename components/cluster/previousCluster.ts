@@ -2,6 +2,7 @@ import { unwrapRpcSecret } from "@pulumi/pulumi/runtime/rpc";
 import { type ClusterPlan, listedNames } from "../../config/clusterPlan";
 import { activeWorkers } from "../../config/pools";
 import type { NodeConfig } from "../../config/schema/cluster";
+import { type EncryptionConfig, encryption } from "../../config/schema/encryption";
 import { hostAndPortOf } from "../../config/schema/formats";
 import type { Taint } from "../../config/schema/pool";
 import type { NetworkPart } from "../addons/networkChange";
@@ -39,8 +40,9 @@ export interface PreviousCluster {
     /** Whether a run with `adoption: managed` has passed its checks. */
     isManaged: boolean;
     broughtKeys?: BroughtKeys;
-    /** Whether `decrypt` is the last phase of `encryption` that has got to its end. */
-    isDecrypted: boolean;
+    /** The last phase of `encryption` that has got to its end. */
+    encryptionPhase?: EncryptionConfig;
+    hasEncryptionKey: boolean;
     endpoint?: string;
     /** The configuration of the last run in which all masters have joined. */
     applied?: AppliedConfig;
@@ -139,7 +141,6 @@ export function previousCluster(state: ResourceOutputs, cluster: string, id?: st
     const taints = stashed("taints") as TaintRecord | undefined;
     const stepOf = (step: ClusterStepName): Resource | undefined => steps.find(({ name }) => name === step);
     const isInitialized = stepOf("first-master-found") !== undefined;
-    const [encryptionPhase = ""] = storedArguments("encryption", String(stepOf("encryption")?.outputs.update));
     return {
         ...hostsOf(steps),
         isInitialized,
@@ -148,7 +149,8 @@ export function previousCluster(state: ResourceOutputs, cluster: string, id?: st
         isAdopted: resources.some(({ type }) => type === adoptionType),
         isManaged: stashed("managed") === true,
         broughtKeys: stashed("brought-encryption-keys") as BroughtKeys | undefined,
-        isDecrypted: encryptionPhase.endsWith("-decrypt"),
+        encryptionPhase: phaseOf(stepOf("encryption")),
+        hasEncryptionKey: resources.some(({ name }) => /^encryption-key(-\d+)?$/.test(name)),
         endpoint: outputs.endpoint as string | undefined,
         applied: outputs.applied as AppliedConfig | undefined,
         machines: machinesOf(resources),
@@ -240,6 +242,16 @@ function hostsOf(steps: Resource[]): Pick<PreviousCluster, "hosts" | "joined"> {
     }
     const joined = [...hosts.keys()].filter((name) => kinds.joins.some((kind) => stepOf(name, kind)));
     return { hosts, joined: new Set(joined) };
+}
+
+/** The reverse of `encryptAgain`. */
+function phaseOf(step: Resource | undefined): EncryptionConfig | undefined {
+    const [phase, ...resources] = storedArguments("encryption", String(revealed(step?.outputs.update)));
+    if (!phase) {
+        return undefined;
+    }
+    const [generation, rotate] = phase.split("-");
+    return encryption.parse({ resources, generation: Number(generation), rotate });
 }
 
 function machinesOf(resources: Resource[]): Map<string, MachineRecord> {

@@ -1,4 +1,4 @@
-import * as pulumi from "@pulumi/pulumi";
+import type * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { type DeliveredFile, stepInput } from "../hostFiles/delivery";
 import type { BroughtKeys } from "../hostFiles/encryptionConfiguration";
@@ -20,8 +20,6 @@ import { type PreviousCluster, previousCluster } from "./previousCluster";
 
 /** What the last run has left. */
 export interface LastState {
-    /** If not, the other fields are those of a new cluster. */
-    isRead: boolean;
     /** Of the whole stack. */
     state: ResourceOutputs;
     previous: PreviousCluster;
@@ -98,20 +96,13 @@ export class Run {
         return { command: runStep(script), stdin: stepInput(await resolved(this.firstMaster.id.result), files) };
     }
 
-    /** @throws RunError if a newer version has written the state */
+    /** @throws RunError if the state cannot be read, or a newer version has written it */
     private async readState(): Promise<LastState> {
         const { name, recovery } = this.inputs;
-        const state = await lastResourceOutputs().catch(({ message }: Error): undefined => {
-            const warning =
-                "The state cannot be read, so only the hosts guard against replaced keys and a change of the runner";
-            pulumi.log.warn(`${warning}: ${message}`, this.cluster);
-        });
-        if (!state) {
-            return { isRead: false, state: {}, previous: previousCluster({}, name) };
-        }
+        const state = await lastResourceOutputs();
         const record = recordIn(state[await resolved(this.cluster.urn)]?.outputs);
         const previous = previousCluster(state, name, await resolved(this.firstMaster.id.result));
-        return { isRead: true, state, previous: recovery?.complete(previous) ?? previous, record };
+        return { state, previous: recovery?.complete(previous) ?? previous, record };
     }
 }
 

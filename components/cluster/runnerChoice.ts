@@ -6,7 +6,6 @@ import { ConfigError } from "../../config/validation/configError";
 import { isMocked } from "../pulumi/mocks";
 import { hostStepType } from "../pulumi/pluginTypes";
 import { pluginOfProject, requirePlugin } from "../pulumi/requirePlugin";
-import { stateHasType } from "../pulumi/stateHasType";
 import { commandRunner } from "../ssh/commandRunner";
 import { type LastOutputsOf, pluginRunner, type StepRunner } from "../ssh/stepRunner";
 import { backendUrl } from "./backendUrl";
@@ -34,33 +33,36 @@ export interface Runner {
     warnings: string[];
     /** @param state of the stack before this run */
     forSteps(state: Promise<LastOutputsOf>): StepRunner;
-    /** Returns the warnings. @throws RunError if it cannot take over the steps that the state has */
-    takeOver(steps: StepInState[]): string[];
+    /** @throws RunError if it cannot take over the steps that the state has */
+    takeOver(steps: StepInState[]): void;
     /** Returns the steps whose hosts do not answer. */
     unreached(): Promise<string[]>;
 }
 
-/** @throws ConfigError or RunError if the configuration needs our plugin, and cannot have it */
-export function chooseRunner(plan: ClusterPlan): Runner {
-    const name = plan.runner ?? (plan.drift || defaultsToPlugin() ? "plugin" : "command");
-    return name === "plugin" ? withPlugin(plan) : withCommands(plan);
+/**
+ * @param steps returns those in the state
+ * @throws ConfigError or RunError if the configuration needs our plugin, and cannot have it
+ */
+export function chooseRunner(plan: ClusterPlan, steps: () => StepInState[]): Runner {
+    const name = plan.runner ?? runnerOf(steps()) ?? runnerOfNewCluster(plan);
+    return name === "plugin" ? withPlugin() : withCommands(plan);
 }
 
-function withPlugin(plan: ClusterPlan): Runner {
+/** There is no way back from the plugin, so only the setting moves a cluster to it. */
+function runnerOf(steps: StepInState[]): RunnerName | undefined {
+    if (steps.length === 0) {
+        return undefined;
+    }
+    return steps.some(({ type }) => type === hostStepType) ? "plugin" : "command";
+}
+
+function runnerOfNewCluster({ drift }: ClusterPlan): RunnerName {
+    return drift || (pluginOfProject() ?? isMocked()) ? "plugin" : "command";
+}
+
+function withPlugin(): Runner {
     requirePlugin();
-    return {
-        name: "plugin",
-        warnings: [],
-        forSteps: () => pluginRunner,
-        takeOver(steps: StepInState[]): string[] {
-            const usesCommands = steps.length > 0 && steps.every(({ type }) => type !== hostStepType);
-            const warning =
-                "This run moves the steps from remote.Command to the plugin kubeadm-ha, and there is no way back. To keep them, set 'runner: command' (docs/runners.md)";
-            // The plugin can become the default only because this machine has it.
-            return usesCommands && !plan.runner ? [warning] : [];
-        },
-        unreached: askPlugin,
-    };
+    return { name: "plugin", warnings: [], forSteps: () => pluginRunner, takeOver: () => {}, unreached: askPlugin };
 }
 
 function withCommands(plan: ClusterPlan): Runner {
@@ -72,22 +74,16 @@ function withCommands(plan: ClusterPlan): Runner {
         name: "command",
         warnings: commandRunnerWarnings(plan, process.env.SSH_AUTH_SOCK, { backendUrl: backendUrl() }),
         forSteps: commandRunner,
-        takeOver(steps: StepInState[]): string[] {
+        takeOver(steps: StepInState[]): void {
             // The steps of our plugin lack the inputs that a Command needs.
-            if (steps.some(({ type }) => type === hostStepType)) {
+            if (runnerOf(steps) === "plugin") {
                 throw new pulumi.RunError(
                     "This cluster's steps run with the plugin kubeadm-ha, and cannot change to 'runner: command'. No host was changed. Set 'runner: plugin', and name the plugin in Pulumi.yaml (docs/runners.md).",
                 );
             }
-            return [];
         },
         unreached: async () => [],
     };
-}
-
-/** If the project cannot be seen, a stack keeps the plugin that its state has. */
-function defaultsToPlugin(): boolean {
-    return pluginOfProject() ?? (isMocked() || stateHasType(hostStepType) !== false);
 }
 
 /** What does not work well with the official plugin `command`. Source: its provider/pkg/provider/remote/connection.go */

@@ -42,10 +42,10 @@ export const recoveredNames = (cluster: string) => ({
     done: `${cluster}-recovered-done`,
 });
 
-/** Reads them from the state; undefined if the cluster was not recovered. The cluster warns if the state cannot be read. */
+/** Reads them from the state; undefined if the cluster was not recovered. */
 export async function lastRecovered(cluster: string): Promise<RecoveredValues | undefined> {
     const { facts } = recoveredNames(cluster);
-    const stashes = Object.entries(await lastResourceOutputs().catch(() => ({}))).flatMap(([urn, resource]) => {
+    const stashes = Object.entries(await lastResourceOutputs()).flatMap(([urn, resource]) => {
         const { type, name } = parseUrn(urn);
         return type === stashType && name.startsWith(facts) ? [[name, resource?.outputs?.output]] : [];
     });

@@ -5,7 +5,7 @@ import { currentProgram, type Interceptor, interceptMonitor } from "./monitor";
 import { PendingInputs } from "./pendingInputs";
 import { resolved } from "./resolved";
 import { hasLoggedErrors } from "./sdkCopies";
-import { stateHasType } from "./stateHasType";
+import { stateAtOnce } from "./stateAtOnce";
 
 /** gRPC's status codes CANCELLED and UNAVAILABLE, which the SDK takes for an engine that has ended. */
 const engineHasEnded = [1, 14];
@@ -37,7 +37,6 @@ class Progress {
     readonly incomplete = new Map<string, PendingInputs>();
     hasReturned = false;
     hasLostEngine = false;
-    private hasCluster?: boolean;
     private readonly isPreview = pulumi.runtime.isDryRun();
     private readonly monitor = getMonitor() as unknown as GrpcClient;
 
@@ -62,7 +61,7 @@ class Progress {
         const ofPreview =
             "A promise that waits for an unknown Output never resolves in a preview: pass the Output itself.";
         // The update may work. But without its cluster, a preview guards no disk, and so may pass only before the first run.
-        if (this.isPreview && clusters.every(([, inputs]) => inputs.areOnlyPromises) && !this.stateHasCluster()) {
+        if (this.isPreview && clusters.every(([, inputs]) => inputs.areOnlyPromises) && isBeforeFirstRun()) {
             return { message: `${ended} So this preview is incomplete. ${ofPreview}`, isError: false };
         }
         const advice = clusters.some(([, { paths }]) => paths.length > 0)
@@ -71,10 +70,13 @@ class Progress {
         const message = `${ended} So the run fails, and no host or resource is deleted. ${advice}`;
         return { message: this.isPreview ? `${message} ${ofPreview}` : message, isError: true };
     }
+}
 
-    private stateHasCluster(): boolean {
-        this.hasCluster ??= stateHasType(clusterType) !== false;
-        return this.hasCluster;
+function isBeforeFirstRun(): boolean {
+    try {
+        return !Object.keys(stateAtOnce()).some((urn) => urn.includes(`${clusterType}::`));
+    } catch {
+        return false; // the early end is the error to report
     }
 }
 

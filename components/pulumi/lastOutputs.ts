@@ -13,41 +13,57 @@ import { parseUrn } from "./urn";
  * StackReference would be a resource in every plan.
  */
 export async function lastOutputs(): Promise<Record<string, unknown>> {
-    // Each call makes the engine load and decrypt the whole state, and the cluster needs this one anyway.
-    const state = await lastResourceOutputs().catch((): ResourceOutputs => ({}));
+    return stackOutputsIn(await lastResourceOutputs());
+}
+
+export function stackOutputsIn(state: ResourceOutputs): Record<string, unknown> {
     const [, stack] = Object.entries(state).find(([urn]) => parseUrn(urn).type === "pulumi:pulumi:Stack") ?? [];
-    return stack?.outputs ?? readOwnStack("readStackOutputs", "name");
+    return stack?.outputs ?? {};
 }
 
 /** By URN. */
 export type ResourceOutputs = Record<string, { outputs?: Record<string, unknown> } | undefined>;
 
 /** By the connection to the engine. A state can be large, so it is read once in a run. */
-const read = new WeakMap<object, Promise<Record<string, unknown>>>();
+const read = new WeakMap<object, Promise<ResourceOutputs>>();
 
-/** The outputs of each resource in the state. Source: Pulumi's pkg/resource/deploy/builtins.go */
+/** Those that have arrived. */
+export const knownStates: WeakMap<object, ResourceOutputs> = new WeakMap();
+
+/**
+ * The outputs of each resource in the state. Source: Pulumi's pkg/resource/deploy/builtins.go
+ * @throws RunError if the state cannot be read
+ */
 export async function lastResourceOutputs(): Promise<ResourceOutputs> {
     const monitor = getMonitor() ?? {};
     if (isMocked()) {
         return {}; // unit tests have no state, and their mocks do not expect this call
     }
-    const outputs = read.get(monitor) ?? readOwnStack("readStackResourceOutputs", "stackName");
-    read.set(monitor, outputs);
-    return (await outputs) as ResourceOutputs;
+    const state = read.get(monitor) ?? readOwnStack();
+    read.set(monitor, state);
+    knownStates.set(monitor, await state);
+    return state;
 }
 
-async function readOwnStack(call: string, argument: string): Promise<Record<string, unknown>> {
+/** Without the state, every guard would see an empty cluster. */
+export function unreadableState(cause: string): pulumi.RunError {
+    return new pulumi.RunError(
+        `The state cannot be read, so it is not known what this run would do to the cluster. No host was changed. Check that Pulumi reaches its backend, and try again. The cause: ${cause}`,
+    );
+}
+
+async function readOwnStack(): Promise<ResourceOutputs> {
     requireSharedEngine();
     patchSdk();
-    if (!isMocked()) {
-        interceptMonitor(["invoke"], refuseResourceReferences);
-    }
-    const { outputs } = await pulumi.runtime.invoke(`pulumi:pulumi:${call}`, { [argument]: fullStackName() });
+    interceptMonitor(["invoke"], refuseResourceReferences);
+    const { outputs } = await pulumi.runtime
+        .invoke("pulumi:pulumi:readStackResourceOutputs", { stackName: fullStackName() })
+        .catch(({ message }: Error) => Promise.reject(unreadableState(message)));
     return outputs ?? {};
 }
 
 /**
- * Makes the engine answer these calls with IDs in place of references to resources. The SDK would look each one up in this run, and
+ * Makes the engine answer that call with IDs in place of references to resources. The SDK would look each one up in this run, and
  * fail the program for one that is not registered yet. Source: Pulumi's pkg/resource/deploy/source_eval.go, Invoke
  */
 const refuseResourceReferences: Interceptor<ResourceInvokeRequest, unknown> = (request, answer, send) =>

@@ -127,7 +127,9 @@ export const clusterConfig = z.strictObject({
     encryption: z
         .union([z.literal(false), encryption])
         .optional()
-        .describe("Encryption of Secrets in etcd. Default: on for new stacks, off for those that exist. `false`: none.")
+        .describe(
+            "Encryption of Secrets in etcd. Default: on, which takes two runs in a cluster that has run without it. `false`: none.",
+        )
         .meta({ examples: [{ resources: ["secrets"] }] }),
     snapshots: snapshots
         .prefault({})
@@ -136,10 +138,13 @@ export const clusterConfig = z.strictObject({
         .enum(["command", "plugin"])
         .optional()
         .describe(
-            "What runs the steps on hosts: `remote.Command`, or this project's plugin. Default: `plugin` if the project has it, otherwise `command`. A cluster cannot change from `plugin` to `command`.",
+            "What runs the steps on hosts: `remote.Command`, or this project's plugin. Default: what the cluster has; in a new one, `plugin` if the project has it, otherwise `command`. A cluster cannot change from `plugin` to `command`.",
         )
         .meta({ examples: ["command"] }),
-    protect: z.boolean().default(false).describe("Makes `pulumi destroy` refuse to delete the cluster."),
+    protect: z
+        .boolean()
+        .default(true)
+        .describe("Refuses to delete the whole cluster. To destroy it, first run `pulumi up` with `false`."),
     allowLossOf: z
         .array(nodeName)
         .optional()
@@ -184,7 +189,7 @@ export const clusterConfig = z.strictObject({
         .enum(["metadata", "none"])
         .optional()
         .describe(
-            "Audit log of the API servers: `metadata` logs who has requested what, without contents. Default: `metadata` for new stacks, `none` for those that exist.",
+            "Audit log of the API servers: `metadata` logs who has requested what, without contents. Default: `metadata`, unless you pass arguments for a log of your own.",
         )
         .meta({ examples: ["metadata"] }),
     packages: packages.prefault({ source: "apt" }).describe("Source of containerd, kubeadm, kubelet and images."),

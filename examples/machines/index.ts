@@ -18,7 +18,6 @@ const settings = new pulumi.Config("kubeadm-ha").requireObject<KubeadmClusterArg
 
 export = async () => {
     const { endpoint, kubeconfig } = await KubeadmCluster.create("prod", {
-        protect: true,
         ...settings,
         loadBalancer: machine("lb"),
         // To replace a machine, give it another name: the new one joins, and the old one leaves.

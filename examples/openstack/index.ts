@@ -40,14 +40,11 @@ function machine(name: string) {
 export = async () => {
     const { kubeconfig } = await KubeadmCluster.create("prod", {
         kubernetesVersion: "1.37.2",
-        protect: true,
         ssh: { user },
         loadBalancer: machine("lb"),
         // To replace a machine, give it another name: the new one joins, and the old one leaves.
         masters: ["m1", "m2", "m3"].map(machine),
         workers: ["w1", "w2"].map(machine),
-        encryption: {},
-        audit: "metadata",
     });
     return { kubeconfig };
 };

@@ -47,14 +47,11 @@ function node(name: string, number: number): Host {
 export = async (): Promise<pulumi.Inputs> => {
     const { kubeconfig } = await KubeadmCluster.create("prod", {
         kubernetesVersion: "1.37.2",
-        protect: true,
         runner: "command",
         ssh: { user: "ops", hostKeys: "firstUse" },
         loadBalancer: machine("lb", 10, 9000),
         masters: [node("m1", 11), node("m2", 12), node("m3", 13)],
         workers: [node("w1", 21), node("w2", 22)],
-        encryption: {},
-        audit: "metadata",
     });
     return { kubeconfig };
 };

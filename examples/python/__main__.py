@@ -10,7 +10,5 @@ cluster = kubeadm_ha.Cluster(
     load_balancer={"host": "192.0.2.10"},
     masters=[{"name": f"m{number}", "host": f"192.0.2.1{number}"} for number in (1, 2, 3)],
     workers=[{"name": "w1", "host": "192.0.2.21"}],
-    encryption={},
-    audit="metadata",
 )
 pulumi.export("kubeconfig", cluster.kubeconfig)

@@ -11,6 +11,4 @@ export const { kubeconfig } = new KubeadmCluster("prod", {
         { name: "m3", host: "192.0.2.13" },
     ],
     workers: [{ name: "w1", host: "192.0.2.21" }],
-    encryption: {},
-    audit: "metadata",
 });

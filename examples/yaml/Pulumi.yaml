@@ -14,7 +14,5 @@ resources:
         - { name: m3, host: 192.0.2.13 }
       workers:
         - { name: w1, host: 192.0.2.21 }
-      encryption: {}
-      audit: metadata
 outputs:
   kubeconfig: ${prod.kubeconfig}

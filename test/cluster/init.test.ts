@@ -63,7 +63,7 @@ describePart("interrupted cluster initialization", { hosts: ["m1", "m2"], create
 
     it("initializes the cluster on the host in initMaster if the recorded one is lost", async () => {
         cluster.stack.destroyOrThrow();
-        cluster.change({ etcd: undefined, masters: entries("m2", "m1"), protect: true });
+        cluster.change({ etcd: undefined, masters: entries("m2", "m1"), protect: undefined });
         await cluster.upKilled("m2: initializes the cluster (kubeadm init)");
         await cluster.lose("m2", "e1", "e2");
         cluster.change(cluster.hostsWith({ m2: { lost: true } }));

@@ -161,12 +161,12 @@ describe(`mistakes in Pulumi commands, with the engine, the hosts' guards and ru
         fails(/A newer version of kubeadm-ha has written this stack's state/, "preview");
     });
 
-    it("refuses to destroy with 'protect: true', but removes a host", () => {
-        configure({ protect: true, workers: [] });
+    it("refuses to destroy without 'protect: false', but removes a host", () => {
+        configure({ protect: undefined, workers: [] });
         succeeds("up");
-        fails(/protect: true/, "destroy");
-        fails(/protect: true/, "destroy", "--continue-on-error");
-        fails(/protect: true/, "destroy", "--exclude-protected");
+        fails(/protect: false/, "destroy");
+        fails(/protect: false/, "destroy", "--continue-on-error");
+        fails(/protect: false/, "destroy", "--exclude-protected");
         // The engine prints the errors of different resources in random order.
         const { output } = cluster.stack.pulumi(["destroy", "--yes", "--non-interactive"]);
         assert.match(output, /because it is protected/);

@@ -122,7 +122,6 @@ describe("init", function () {
         assert.deepEqual(cluster(), {
             kubernetesVersion: "1.37.2",
             runner: "command",
-            protect: true,
             ssh: { user: "root", knownHosts: "./known_hosts", privateKeyFile: "~/.ssh/id_ed25519" },
             loadBalancer: { name: "front", host: "127.0.0.1", port: 8443, ssh: { port: hosts.Front.port } },
             masters: [entry("m1")],

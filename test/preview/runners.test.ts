@@ -156,11 +156,12 @@ for (const runner of ["command", "plugin"]) {
         });
 
         if (runner === "command") {
-            it("changes to the plugin, and no host joins or leaves", () => {
+            it("changes to the plugin only if it is set, and no host joins or leaves", () => {
                 writeFileSync(file("Pulumi.yaml"), project);
+                assert.deepEqual(cluster.stack.plan(), []);
+                configure({ lost: true }, ["w1"], { runner: "plugin" });
                 assert.doesNotMatch(JSON.stringify(up()), /found|join|leave|reset|remove/);
                 assert.deepEqual(typesOfSteps(), [hostStepType]);
-                assert.match(said, /no way back/);
                 assert.deepEqual(cluster.stack.plan(), []);
             });
         } else {

@@ -1,13 +1,10 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { ClusterPlan } from "../../../config/clusterPlan";
 import { pausedWorkers } from "../../../config/pools";
-import { rollBackFrom } from "../../../config/upgradePolicy";
 import { ConfigError } from "../../../config/validation/configError";
 import { encodingMistakes } from "../../../config/validation/files";
 import { checkNetworkChange } from "../../addons/networkChange";
 import { checkPodRanges } from "../../addons/podRanges";
 import { checkServiceProxy } from "../../addons/serviceProxy";
-import { configuredKeys } from "../../adoption/broughtKeys";
 import type { ClusterInputs } from "../clusterInputs";
 import { withoutStandIns } from "../lateAddresses";
 import type { PreviousCluster } from "../previousCluster";
@@ -24,7 +21,7 @@ import { checkPausedDrains, pauseMessages, pauseRecords, refuseMissedChanges } f
 import { checkRecord } from "./record";
 import { reusedMachines } from "./reusedMachines";
 import { checkRollback } from "./rollback";
-import { adviceForNewCluster, endpointMessages, summary } from "./summary";
+import { encryptionMessages, endpointMessages, summary } from "./summary";
 
 /**
  * Compares this run with the last state, and says what it does. It opens no connection.
@@ -35,10 +32,6 @@ export async function checkAgainstState(run: Run, last: LastState): Promise<Find
     const { applied } = inputs;
     const { state, previous } = last;
     const nextRecord = await checkRecord(run, last);
-    if (!last.isRead) {
-        refuseUnreadState(plan);
-        return { machines: await readMachines(inputs, previous, state), paused: new Map(), nextRecord };
-    }
     const managing = checkManagedAdoption(inputs, previous);
     const broughtKeys = checkBroughtKeys(inputs, previous);
     const upgrade = checkVersion(plan, previous);
@@ -72,35 +65,11 @@ export async function checkAgainstState(run: Run, last: LastState): Promise<Find
         ...pauseMessages(inputs, previous, paused),
         ...managing,
         ...endpointMessages(plan, previous),
-        ...adviceForNewCluster(applied.config, previous),
+        ...encryptionMessages(plan, previous, inputs.defaults),
     ]) {
         pulumi.log.info(withoutStandIns(message, inputs.unknown), cluster);
     }
     return { machines, broughtKeys, paused, nextRecord };
-}
-
-/** @throws RunError if a run without the state would drop keys from it */
-export function refuseUnreadState(plan: ClusterPlan): void {
-    if (plan.adoption || (plan.adopted && configuredKeys(plan))) {
-        throw new pulumi.RunError(
-            "The state cannot be read, so the keys of the adopted cluster are not known. No host was changed. Try again.",
-        );
-    }
-    if (pausedWorkers(plan).length > 0) {
-        throw new pulumi.RunError(
-            "The state cannot be read, so the steps of the paused workers are not known. No host was changed. Try again.",
-        );
-    }
-    if (rollBackFrom(plan)) {
-        throw new pulumi.RunError(
-            "The state cannot be read, so it is not known whether this run is a rollback. No host was changed. Try again.",
-        );
-    }
-    if (plan.ssh.hostKeys === "firstUse") {
-        throw new pulumi.RunError(
-            "The state cannot be read, so the host keys that it has are not known. No host was changed. Try again, or configure the keys.",
-        );
-    }
 }
 
 /** Returns the warnings. */
@@ -109,7 +78,7 @@ function compare(
     previous: PreviousCluster,
 ): string[] {
     const { steps, hasRun, joined, hosts, network } = previous;
-    const ofRunner = runner.takeOver(steps);
+    runner.takeOver(steps);
     refuseFailingJoins(plan, previous);
     const ofManifests = [manifest, ...manifests.values()].flatMap((one) => one?.mistake ?? []);
     const garbled = hasRun ? [] : [...encodingMistakes(plan), ...ofManifests];
@@ -122,6 +91,5 @@ function compare(
         ...checkNetworkChange(plan, objects, network, hasNodes),
         ...checkPodRanges(plan, objects, !hasRun),
         ...checkServiceProxy(plan, objects, !hasRun),
-        ...ofRunner,
     ];
 }

@@ -50,6 +50,10 @@ export function checkBroughtKeys(
     previous: PreviousCluster,
 ): BroughtKeys | undefined {
     return wasAdopted(plan)
-        ? broughtKeys(plan, previous.broughtKeys ?? recovery?.broughtKeys, previous.isDecrypted)
+        ? broughtKeys(
+              plan,
+              previous.broughtKeys ?? recovery?.broughtKeys,
+              previous.encryptionPhase?.rotate === "decrypt",
+          )
         : undefined;
 }

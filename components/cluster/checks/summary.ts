@@ -1,7 +1,6 @@
 import type { ClusterPlan } from "../../../config/clusterPlan";
-import { withDefaultsOfNewClusters } from "../../../config/newClusterDefaults";
 import { pausedWorkers } from "../../../config/pools";
-import type { ClusterConfig } from "../../../config/schema/cluster";
+import type { Protections } from "../../../config/safeDefaults";
 import { apiServerAddress, backEndOf } from "../../hostFiles/nginxConfiguration";
 import { joinedMasters, type PreviousCluster } from "../previousCluster";
 import { someNames } from "../someNames";
@@ -32,15 +31,19 @@ export function summary(plan: ClusterPlan, { joined, isInitialized }: PreviousCl
     return `Kubernetes ${kubernetesVersion} at ${endpoint}, with ${size}. ${changes.join(" ") || "No host joins or leaves."}`;
 }
 
-/** A constructor cannot wait for the state, so a component learns too late that it could turn these settings on itself. */
-export function adviceForNewCluster(config: ClusterConfig, { isInitialized }: PreviousCluster): string[] {
-    const advised = withDefaultsOfNewClusters(config, {});
-    const missing = (["encryption", "audit"] as const).filter((setting) => advised[setting] !== config[setting]);
-    const purposes = { encryption: "does not encrypt Secrets in etcd", audit: "has no audit log" };
-    return (isInitialized ? [] : missing).map(
-        (setting) =>
-            `This new cluster ${purposes[setting]}. To turn that on, set ${setting}: ${JSON.stringify(advised[setting])}`,
-    );
+/** Says how far a running cluster is that gets its encryption without a setting. */
+export function encryptionMessages(
+    { masters }: ClusterPlan,
+    { encryptionPhase }: PreviousCluster,
+    { encryption }: Protections,
+): string[] {
+    if (encryption?.generation === 0) {
+        const restart = masters.length > 1 ? "The API servers restart one at a time" : "The API server restarts";
+        return [
+            `Secrets are stored in plain text. ${restart} with a new key. Afterwards, run 'pulumi up' again, which encrypts them.`,
+        ];
+    }
+    return encryption && encryptionPhase?.generation === 0 ? ["All Secrets are encrypted in this run."] : [];
 }
 
 /** What the user must know or do about the endpoint and their own load balancer. */

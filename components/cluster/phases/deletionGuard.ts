@@ -4,7 +4,7 @@ import type { ClusterStepArgs } from "../../nodes/clusterContext";
 /**
  * Makes `pulumi destroy --target` fail before it changes a host: to that host, it would look like a removal. The guard depends
  * on everything, so Pulumi deletes it first, and its delete fails, also if its host does not answer. Pulumi skips that only if the
- * whole cluster goes, and does not have `protect`.
+ * whole cluster goes, and has `protect: false`.
  */
 export function guardDeletion(
     { plan, on, after }: ClusterStepArgs,

@@ -32,6 +32,7 @@ export class StandInCluster {
             masters: masters.map((name) => host(name, `127.0.0.1${name.slice(1)}`)),
             workers: workers.map((name) => host(name, `127.0.0.2${name.slice(1)}`)),
             network: { cni: "none" },
+            protect: false,
             ...changes,
         };
     }

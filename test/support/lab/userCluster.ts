@@ -155,7 +155,7 @@ export class UserCluster extends UpgradeCluster {
 
     /** Lifts the protection, as docs/deletion.md says, and runs `pulumi destroy`. */
     destroy(): void {
-        if (this.settings.protect) {
+        if (this.settings.protect !== false) {
             this.up({ protect: false });
         }
         this.stack.destroyOrThrow();

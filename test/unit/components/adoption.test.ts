@@ -1,7 +1,6 @@
 import { strict as assert } from "node:assert";
 import { availabilityWarnings } from "../../../components/adoption/availability";
 import { broughtKeys } from "../../../components/adoption/broughtKeys";
-import { refuseUnreadState } from "../../../components/cluster/checks/againstState";
 import { dueRollouts } from "../../../components/cluster/phases/dueRollouts";
 import { previousCluster } from "../../../components/cluster/previousCluster";
 import { encryptionConfiguration } from "../../../components/hostFiles/encryptionConfiguration";
@@ -73,15 +72,9 @@ describe("an adopted cluster", () => {
             const urn = "urn:pulumi:s::p::kubeadm:index:KubeadmCluster";
             const outputs = { update: "/usr/local/lib/kubeadm-ha/step encrypt-again 1-decrypt secrets" };
             const state = { [`${urn}::c`]: {}, [`${urn}$command:remote:Command::c-encryption`]: { outputs } };
-            const { isDecrypted } = previousCluster(state, "c");
+            const isDecrypted = previousCluster(state, "c").encryptionPhase.rotate === "decrypt";
             assert.deepEqual(broughtKeys(decrypting, keys, isDecrypted), keys);
             assert.equal(broughtKeys(managed({}), keys, isDecrypted).areInUse, false);
-        });
-
-        it("is not changed while the state, which has its former keys, cannot be read", () => {
-            const plan = adopted({ kubeadm: { files, clusterConfiguration: { apiServer } } });
-            assert.throws(() => refuseUnreadState(plan), /keys of the adopted cluster are not known/);
-            refuseUnreadState(adopted({}));
         });
 
         it("keeps a key that the user has replaced in the file", () => {

@@ -22,7 +22,7 @@ describe("the step that encrypts data again", () => {
     }
 
     function joinsAfter(last: Partial<LastState>, settings: Partial<ClusterConfig> = {}): Promise<unknown[]> {
-        const state = { isRead: true, previous: previousCluster({}, "c"), ...last };
+        const state = { previous: previousCluster({}, "c"), ...last };
         const run = { plan: planCluster(smallCluster(settings)), afterChecks: async (work) => work(state) };
         const joins = all as unknown as HostStep[];
         return Promise.all(joinsBeforeEncryption(run as unknown as Run, joins, joins[0]));
@@ -47,7 +47,6 @@ describe("the step that encrypts data again", () => {
         "in a running cluster": [{ previous: previousWith(["m1"]) }],
         "after an interrupted creation": [{ previous: previousWith([], { "m1-host": {} }) }],
         "after all masters were lost": [{ previous: previousCluster(withoutSteps, "c") }],
-        "if the state cannot be read": [{ isRead: false }],
         "in an adoption": [{}, adopting],
     };
     for (const [when, args] of Object.entries(cases)) {

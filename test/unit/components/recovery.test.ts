@@ -41,7 +41,7 @@ describe("a recovered cluster", function () {
     });
 
     it("keeps its key for tokens with external CAs", async () => {
-        const all = await recovered(smallCluster({ pki: { external: externalCa } }));
+        const all = await recovered(smallCluster({ pki: { external: externalCa }, encryption: false }));
         assert.deepEqual(named(all, keys), ["prod-recovered-pki-1"]);
         assert.ok(inputsOf(all, "m3-join").stdin.includes(pkiOnMasters["sa.pub"]));
     });

@@ -41,7 +41,8 @@ describe("limits of runner: command", () => {
     });
 
     describe("with a bucket", () => {
-        const warnings = (hosts: number): string => chooseRunner(planCluster(clusterOf(hosts))).warnings.join();
+        const warnings = (hosts: number): string =>
+            chooseRunner(planCluster(clusterOf(hosts)), () => []).warnings.join();
 
         it("warns above 30 hosts, with the backend that the CLI would choose", () => {
             process.chdir(folder);

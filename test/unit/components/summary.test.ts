@@ -1,5 +1,5 @@
 import { strict as assert } from "node:assert";
-import { adviceForNewCluster, endpointMessages, summary } from "../../../components/cluster/checks/summary";
+import { encryptionMessages, endpointMessages, summary } from "../../../components/cluster/checks/summary";
 import { previousCluster } from "../../../components/cluster/previousCluster";
 import { checkVersion } from "../../../components/cluster/versionSkew";
 import { planCluster } from "../../../config/clusterPlan";
@@ -33,16 +33,14 @@ describe("summary of a run", () => {
         assert.match(said(stateOf("earlier", all), "id of earlier"), /No host joins or leaves/);
     });
 
-    it("advises encryption and the audit log only for a new cluster that has not decided", () => {
-        assert.match(
-            adviceForNewCluster(smallCluster(), previousWith([])).join(),
-            /encryption: \{\}.*audit: "metadata"/,
-        );
-        assert.deepEqual(
-            adviceForNewCluster(smallCluster({ encryption: false, audit: "metadata" }), previousWith([])),
-            [],
-        );
-        assert.deepEqual(adviceForNewCluster(smallCluster(), previousWith(all)), []);
+    it("tells the two runs that encrypt a running cluster", () => {
+        const plan = planCluster(smallCluster());
+        const phase = (generation: number) => ({ resources: ["secrets"], generation });
+        const told = (from, to) =>
+            encryptionMessages(plan, { ...previousWith(all), encryptionPhase: from }, { encryption: to }).join();
+        assert.match(told(undefined, phase(0)), /plain text\. .* one at a time .* run 'pulumi up' again/);
+        assert.match(told(phase(0), phase(1)), /All Secrets are encrypted in this run/);
+        assert.equal(told(undefined, phase(1)) + told(phase(1), phase(1)), "");
     });
 
     it("invents no host after 'reset: true'", () => {

@@ -14,9 +14,9 @@ describe("effective configuration", () => {
     it("names the source of each value", () => {
         assert.deepEqual(shown({}, "masters.m1.host"), ["192.0.2.11", "stack file"]);
         assert.deepEqual(shown({}, "drain.timeoutSeconds")?.[1], "default");
-        assert.deepEqual(shown({}, "audit"), ["metadata", "default of new clusters"]);
-        assert.deepEqual(shown({}, "audit", { endpoint: "192.0.2.10:6443" }), undefined);
-        assert.deepEqual(shown({}, "encryption.generation"), [1, "default of new clusters"]);
+        assert.deepEqual(shown({}, "audit"), ["metadata", "on unless it is switched off"]);
+        assert.deepEqual(shown({}, "encryption.rotate", { endpoint: "192.0.2.10:6443" })?.[0], "read");
+        assert.deepEqual(shown({}, "encryption.generation"), [1, "on unless it is switched off"]);
         assert.deepEqual(shown({ encryption: {} }, "encryption.generation"), [1, "stack file"]);
         assert.deepEqual(shown({ profile: "cis" }, profiling), [
             "false",

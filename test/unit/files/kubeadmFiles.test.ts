@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { controlPlaneFiles } from "../../../components/hostFiles/controlPlaneFiles";
 import { patchFiles } from "../../../components/hostFiles/patches";
 import { planCluster } from "../../../config/clusterPlan";
-import { keptSettings, withDefaultsOfNewClusters } from "../../../config/newClusterDefaults";
+import { safeDefaults } from "../../../config/safeDefaults";
 import type { ClusterConfig } from "../../../config/schema/cluster";
 import type { TextOrFile } from "../../../config/schema/textOrFile";
 import { externalCa, smallCluster } from "../../support/configs/examples";
@@ -56,7 +56,7 @@ describe("patches and files of the control plane", () => {
             .map((value) => `- {op: add, path: /spec/containers/0/command/-, value: ${value}}\n`)
             .join("");
         const defaultsWith = (given: TextOrFile) =>
-            Object.keys(keptSettings(planCluster(withDefaultsOfNewClusters(withPatch(given, name), {}))));
+            Object.keys(safeDefaults(withPatch(given, name), () => ({ isNew: true })));
 
         it("replace the defaults of a new cluster, inline and in a file", () => {
             assert.deepEqual(defaultsWith(patch), []);
@@ -69,13 +69,13 @@ describe("patches and files of the control plane", () => {
             assert.deepEqual(defaultsWith({ file: write(commented) }), ["audit", "encryption"]);
         });
 
-        it("change nothing in an existing cluster that got the defaults, and give warnings", () => {
-            const kept = { audit: "metadata" as const, encryption: { resources: ["secrets"], generation: 1 } };
-            const outputs = { endpoint: "192.0.2.10:6443", ...kept };
-            const plan = planCluster(withDefaultsOfNewClusters(withPatch({ file: write(patch) }, name), outputs));
-            assert.deepEqual(keptSettings(plan), kept);
+        it("leave a cluster the key that it has, and give warnings", () => {
+            const config = { ...withPatch({ file: write(patch) }, name), audit: "metadata" as const };
+            const completed = { resources: ["secrets"], generation: 1 };
+            const defaults = safeDefaults(config, () => ({ isNew: false, completed }));
+            assert.deepEqual(defaults, { encryption: completed });
             assert.deepEqual(
-                plan.warnings.map((warning) => warning.split(":")[0]),
+                planCluster({ ...config, ...defaults }).warnings.map((warning) => warning.split(":")[0]),
                 ["cluster.encryption", "cluster.audit"],
             );
         });

@@ -30,7 +30,6 @@ describe("init --from", () => {
         const ssh = { user: "ops" };
         assert.deepEqual(config, {
             kubernetesVersion: "1.37.2",
-            protect: true,
             ssh: { knownHosts: "./known_hosts" },
             endpoint: "api.example.com:6443",
             network: { cni: "none", serviceSubnet: "172.30.0.0/16" },
