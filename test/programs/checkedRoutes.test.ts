@@ -1,5 +1,5 @@
 import { strict as assert } from "node:assert";
-import { execFile } from "node:child_process";
+import { execFile, execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, symlinkSync } from "node:fs";
 import { createServer, type Server } from "node:http";
@@ -11,6 +11,7 @@ import { allScripts } from "../../components/ssh/hostScripts";
 import { HostFolder } from "../support/hostFolder";
 import { makeCertificate } from "../support/outside/certificate";
 import { sourceLibraries, sourceSettings } from "../support/packages/checkedSources";
+import { clearSign } from "../support/packages/clearSign";
 import { freePort } from "../support/port";
 
 describe("'check' on a host that reaches its sources only through a proxy or a mirror", () => {
@@ -22,6 +23,17 @@ describe("'check' on a host that reaches its sources only through a proxy or a m
     let proxy: string;
     let files: string[];
 
+    const published: Record<string, string | Buffer> = {};
+    before(() => {
+        const repository = new HostFolder(undefined, []);
+        repository.write("Packages", "");
+        published["/Release"] = execFileSync("apt-ftparchive", ["release", repository.path], { encoding: "utf8" });
+        repository.write("Release", published["/Release"]);
+        published["/Release.key"] = clearSign([join(repository.path, "Release")], "InRelease");
+        published["/InRelease"] = repository.read("InRelease");
+        repository.remove();
+    });
+
     beforeEach(async () => {
         host = new HostFolder(undefined, [...allScripts(), "check/registries.sh", "check/sources.sh"]);
         makeCertificate(host.path, ["127.0.0.1"]);
@@ -30,9 +42,10 @@ describe("'check' on a host that reaches its sources only through a proxy or a m
         const registry = createTlsServer({ cert: host.read("server.pem"), key: host.read("server.key") }, (_, answer) =>
             answer.end(),
         );
-        const forwarder = createServer(({ url = "" }, answer) =>
-            answer.writeHead(files.some((file) => url.endsWith(file)) ? 200 : 404).end("text"),
-        );
+        const forwarder = createServer(({ url = "" }, answer) => {
+            const file = files.find((one) => url.endsWith(one));
+            answer.writeHead(file ? 200 : 404).end(published[file]);
+        });
         servers = [registry, forwarder];
         await Promise.all(servers.map((server) => once(server.listen(0, "127.0.0.1"), "listening")));
         const [tlsPort, port] = servers.map((server) => (server.address() as AddressInfo).port);
@@ -117,7 +130,7 @@ describe("'check' on a host that reaches its sources only through a proxy or a m
         giveAptProxy();
         files = ["/Release"];
         assert.match(await findings({ ROLE: "etcd", REGISTRY_CAS: "" }), /^red\t.*Release.key: 404 /);
-        host.write("etc/apt/sources.list.d/own.list", `deb http://${closed} /\n`);
+        host.write("etc/apt/sources.list.d/own.list", `deb [trusted=yes] http://${closed} /\n`);
         assert.equal(await findings({ ROLE: "etcd", REGISTRY_CAS: "" }), "");
         assert.match(
             await findings({ PACKAGES: "bundle", BUNDLE_URL: proxy }),

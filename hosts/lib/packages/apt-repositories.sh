@@ -7,6 +7,7 @@ readonly lib_apt_repositories=1
 . "$STEP_LIB/core/proxy.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/node/containerd-version.sh"
+. "$STEP_LIB/packages/apt-keys.sh"
 . "$STEP_LIB/packages/apt.sh"
 
 # The files with the package sources in use: those of kubeadm-ha or of the host.
@@ -43,28 +44,32 @@ each_repository() {
   fi
 }
 
+# apt keeps its lists in that folder, reads only their signed headers, and runs none of the host's hooks.
 unreadable_repositories() {
-  mkdir -p "$1"
-  each_repository try_repository "$1/file"
+  mkdir -p "$1/lists/partial"
+  printf '%s\n' "Dir::State::lists \"$1/lists\"; Dir::Cache \"$1\"; APT::Sandbox::User root;" \
+    'Acquire::Retries 0; Acquire::http::Timeout 15;' '#clear Acquire::IndexTargets;' '#clear APT::Update;' >"$1/apt.conf"
+  each_repository try_repository "$1"
 }
 
-# try_repository FILE NAME KEY-URL URL SUITE: a suite that ends with a slash is a path. Source: sources.list(5)
+# try_repository FOLDER NAME KEY-URL URL SUITE [COMPONENT…]: a suite that ends with a slash is a path. Source: sources.list(5)
 try_repository() {
-  local list folder=${4%/}/dists/$5/
+  local list own=$1/kubeadm-ha-$2.list folder=${4%/}/dists/$5/ options=(--config-file "$1/apt.conf")
   if [[ $5 == */ ]]; then folder=${4%/}/${5#/}; fi
   list=$(list_of_host "$4" "$5" 2>/dev/null) || true
-  if [[ -z $list || $list == "$own_lists"-* ]]; then try_download "$3" "$1" || return 0; fi
-  try_download "${folder}InRelease" "$1" >/dev/null || try_download "${folder}Release" "$1" || true
-}
-
-# try_download URL FILE: prints the URL and the reason if it fails.
-try_download() {
-  local said
-  rm -f "$2"
-  said=$(with_proxy timeout 30 /usr/lib/apt/apt-helper -o Acquire::Retries=0 -o Acquire::http::Timeout=15 download-file "$1" "$2" 2>&1) && return
-  said=$(sed -n 's/^E: Failed to fetch [^ ]* *//p' <<<"$said")
-  echo "$1 ${said:-no answer}"
-  return 1
+  if [[ -z $list || $list == "$own_lists"-* ]]; then
+    try_download "$3" "$1/$2.new" || return 0
+    list=$own
+    signed_entry "$1/$2.new" "${@:4}" >"$list"
+  fi
+  try_download "${folder}InRelease" "$1/file" >/dev/null || try_download "${folder}Release" "$1/file" || return 0
+  read_list "$list" "${options[@]}" && return
+  [ "$list" = "$own" ] && read_with_extended_key "$list" "${options[@]}" && return
+  if has_expired_key; then
+    echo "$4 its signing key has expired"
+  else
+    echo "$4 $(grep -m 1 -E '^(W: (GPG|OpenPGP)|E:) ' <<<"$update_output" | cut -c 4-)"
+  fi
 }
 
 refuse_unreadable_sources() {
@@ -113,37 +118,27 @@ write_list() {
   # apt-helper uses the proxy in apt's settings on the host before any other.
   run with_proxy /usr/lib/apt/apt-helper -o Acquire::Retries=3 download-file "$key_url" "$keyring.new" || die "the signing key $key_url cannot be fetched" \
     "check that this host reaches it, through the proxy if there is one (/etc/apt/apt.conf.d, or proxy in the configuration)"
-  rm -f "$keyring".{asc,gpg}
-  # apt recognizes armored and binary keys by the file extension.
-  if grep -q 'BEGIN PGP' "$keyring.new"; then keyring=$keyring.asc; else keyring=$keyring.gpg; fi
-  mv -f "${keyring%.*}.new" "$keyring"
-  chmod 0644 "$keyring"
-  echo "deb [signed-by=$keyring] $*" >"$own_lists-$name.list"
+  signed_entry "$keyring.new" "$@" >"$own_lists-$name.list"
 }
 
-# Updates only the lists of the package sources in use, because other repositories of the host may be unreachable. If
-# this fails, the sources of kubeadm-ha are removed again, so that apt still works on the host.
+# If this fails, the sources of kubeadm-ha are removed again, so that apt still works on the host.
 update_lists() {
-  local list
+  local list entry key
   for list in "${lists[@]}"; do
-    apt_update -o Dir::Etc::sourcelist="$list" -o Dir::Etc::sourceparts=- -o APT::Get::List-Cleanup=0 \
-      -o APT::Update::Error-Mode=any && continue
-    local entry key
+    read_list "$list" && continue
+    [[ $list == "$own_lists"-* ]] && read_with_extended_key "$list" && continue
     entry=$(grep -hE '^(deb |URIs:)' "$list" | sed 's/^deb \(\[[^]]*\] \)\?//' | sed -n 1p)
-    key=$(sed -En 's/^[^#]*signed-by(=|: *)(\/[^] ]*).*/\2/Ip' "$list" | sed -n 1p)
+    key=$(key_of_list "$list")
     rm -f "$own_lists"-*.list
     ! has_expired_key || die "the signing key ${key:+$key }of $entry has expired" "$(advice_on_expired_key "$list")"
     die "apt-get update failed for $entry" "check URL, suite and signing key under packages"
   done
 }
 
-# advice_on_expired_key LIST: pkgs.k8s.io has one key, but the repository of a minor version without new releases may keep an
-# expired copy. Source: kubernetes/release#3818
 advice_on_expired_key() {
-  local where='for pkgs.k8s.io, that is Release.key of the newest minor version'
   case $1 in
-    "$own_lists"-*) echo "its URL has no newer one: name that of the extended key as keyUrl under packages ($where)" ;;
-    *) echo "replace it with the extended key ($where), or remove $1: kubeadm-ha then writes its own" ;;
+    "$own_lists"-*) echo "no newer copy was found: run 'pulumi up' again when the key is extended, or name the URL of the extended key as keyUrl under packages" ;;
+    *) echo "replace it with the extended key, or remove $1: kubeadm-ha then writes its own" ;;
   esac
 }
 
