@@ -14,14 +14,14 @@ export interface Protections {
 
 /** What earlier runs have done to a cluster. */
 export interface ClusterPast {
-    /** No API server has run without encryption, so the first key can be used at once. */
+    /** Its first run is not complete, so the first key can be used at once. */
     isNew: boolean;
     /** The last phase of `encryption` that has got to its end. */
     completed?: EncryptionConfig;
     /** The phase that the masters have got. */
     accepted?: EncryptionConfig;
-    /** It is adopted, and no run with `adoption: managed` has got to its end. */
-    isAdopted?: boolean;
+    /** What this run must leave as it is, even if that is off. */
+    unchanged?: Protections;
     /** Its data is encrypted with keys that it had before its adoption. */
     usesBroughtKeys?: boolean;
 }
@@ -33,13 +33,18 @@ export interface ClusterPast {
  * @throws ConfigError if Secrets cannot be encrypted, and the configuration does not accept that
  */
 export function safeDefaults(config: ClusterConfig, past: () => ClusterPast): Protections {
-    if (keepsOwnSettings(config) || (config.adoption && past().isAdopted)) {
+    if (keepsOwnSettings(config) || (config.audit !== undefined && config.encryption !== undefined)) {
         return {};
     }
-    const phase = config.encryption === undefined ? nextPhase(config, past()) : undefined;
+    const known = past();
+    const wanted: Protections = {
+        audit: hasOwnAudit(config) ? undefined : "metadata",
+        encryption: config.encryption === undefined ? nextPhase(config, known) : undefined,
+        ...known.unchanged,
+    };
     return {
-        ...(config.audit === undefined && !hasOwnAudit(config) && { audit: "metadata" }),
-        ...(phase && { encryption: phase }),
+        ...(config.audit === undefined && wanted.audit && { audit: wanted.audit }),
+        ...(config.encryption === undefined && wanted.encryption && { encryption: wanted.encryption }),
     };
 }
 
@@ -57,7 +62,7 @@ function nextPhase(
         return accepted;
     }
     if (minorOf(config.kubernetesVersion) < oldestEncryptedMinor) {
-        const words = `is not set, so Secrets are to be encrypted, which needs Kubernetes 1.${oldestEncryptedMinor} or newer. Raise kubernetesVersion, or set 'encryption: false' to store them in plain text`;
+        const words = `is not set, so Secrets are to be encrypted, which needs Kubernetes 1.${oldestEncryptedMinor} or newer. To store them in plain text, set 'encryption: false', and remove that after an upgrade`;
         throw new ConfigError([{ path: "cluster.encryption", words }]);
     }
     return encryption.parse(isNew ? {} : { generation: 0, rotate: "read" });

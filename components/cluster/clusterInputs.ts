@@ -74,7 +74,7 @@ export function readInputs(name: string, args: KubeadmClusterArgs, opts?: pulumi
     const recovery = recovered && new Recovery(name, recovered);
     const configured = planCluster(config, masterCount, name);
     const previous = (): PreviousCluster => previousByName(stateAtOnce(), name, opts?.aliases);
-    const defaults = safeDefaults(config, () => pastOf(previous(), stateAtOnce(), recovery));
+    const defaults = safeDefaults(config, () => pastOf(configured, previous(), stateAtOnce(), recovery));
     const planned = loggingRequests(authenticating(refusingRevokedNodes({ ...configured, ...defaults })));
     const plan = recovery?.withRouterId(planned) ?? planned;
     recovery?.refuseNewEtcdMembers(plan);

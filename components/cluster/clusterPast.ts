@@ -1,10 +1,13 @@
 import type * as pulumi from "@pulumi/pulumi";
+import type { ClusterPlan } from "../../config/clusterPlan";
 import type { ClusterPast } from "../../config/safeDefaults";
+import { clusterConfig } from "../../config/schema/cluster";
 import { encryption } from "../../config/schema/encryption";
 import { clusterType } from "../pulumi/clusterTypes";
 import { type ResourceOutputs, stackOutputsIn } from "../pulumi/lastOutputs";
 import { nameInUrn } from "../pulumi/nameInUrn";
 import { parseUrn } from "../pulumi/urn";
+import { replacesAllMasters } from "./checks/masterReplacement";
 import { type PreviousCluster, previousCluster } from "./previousCluster";
 import type { Recovery } from "./recovery";
 
@@ -26,17 +29,28 @@ export function previousByName(
 }
 
 /** What the defaults depend on. */
-export function pastOf(previous: PreviousCluster, state: ResourceOutputs, recovery?: Recovery): ClusterPast {
+export function pastOf(
+    plan: ClusterPlan,
+    previous: PreviousCluster,
+    state: ResourceOutputs,
+    recovery?: Recovery,
+): ClusterPast {
     const { applied, endpoint, steps, hasEncryptionKey, encryptionPhase, isAdopted } = previous;
-    // `recover --state` has asked the masters. Other recoveries drop the step that tells the completed phase.
-    const accepted = applied ? applied.config.encryption : recovery && stackOutputsIn(state).encryption;
-    // The component has outputs only after its first run. Until then, each API server has started with the key, if there is one.
-    const isInFirstRun = !recovery && endpoint === undefined;
+    // `recover --state` writes what the masters have into the stack's outputs. Other recoveries drop the step that tells the phase.
+    const had = applied?.config ?? stackOutputsIn(state);
+    const accepted = encryption.safeParse(had.encryption).data;
+    // The component has outputs only after its first run. Until then, every API server starts with the same keys, or with none.
+    const isNew = !recovery && endpoint === undefined;
+    const hasBegunWithoutKey = isNew && steps.length > 0 && !hasEncryptionKey;
+    // Only a running, managed master applies new settings to the cluster.
+    const hasNoSuchMaster = isAdopted || replacesAllMasters(plan, previous);
     return {
-        isNew: isInFirstRun && (steps.length === 0 || hasEncryptionKey),
+        isNew,
         completed: encryptionPhase,
-        accepted: encryption.safeParse(accepted).data,
-        isAdopted,
+        accepted,
+        unchanged: hasNoSuchMaster
+            ? { audit: clusterConfig.shape.audit.safeParse(had.audit).data, encryption: accepted }
+            : { ...(hasBegunWithoutKey && { encryption: undefined }) },
         usesBroughtKeys: (previous.broughtKeys ?? recovery?.broughtKeys)?.areInUse,
     };
 }

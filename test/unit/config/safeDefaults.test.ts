@@ -1,7 +1,8 @@
 import { strict as assert } from "node:assert";
 import { pastOf, previousByName } from "../../../components/cluster/clusterPast";
 import { Recovery } from "../../../components/cluster/recovery";
-import { clusterType } from "../../../components/pulumi/clusterTypes";
+import { adoptionType, clusterType } from "../../../components/pulumi/clusterTypes";
+import { planCluster } from "../../../config/clusterPlan";
 import { safeDefaults } from "../../../config/safeDefaults";
 import { smallCluster } from "../../support/configs/examples";
 import { register } from "../../support/engine/register";
@@ -18,15 +19,18 @@ describe("encryption and the audit log without a setting", () => {
     /** @param phase the arguments of the last `encrypt-again` that has succeeded */
     const running = (phase?: string, encryption?: unknown) => ({
         ...stateOf("prod", ["m1"], phase && { encryption: { update: `/lib/step encrypt-again ${phase}` } }),
-        [component]: { outputs: { endpoint: "192.0.2.10:6443", applied: { config: { encryption } } } },
+        [component]: {
+            outputs: { endpoint: "192.0.2.10:6443", applied: { config: { ...smallCluster(), encryption } } },
+        },
     });
     const defaults = (state, changes = {}, { name = "prod", aliases = [], recovery = undefined } = {}) =>
-        safeDefaults(smallCluster(changes), () => pastOf(previousByName(state, name, aliases), state, recovery));
+        safeDefaults(smallCluster(changes), () =>
+            pastOf(planCluster(smallCluster(changes)), previousByName(state, name, aliases), state, recovery),
+        );
 
     const phases = {
         "a new cluster is encrypted at once": [{}, on],
         "so is one whose first run has stopped": [{ ...stateOf("prod", ["m1"]), ...key }, on],
-        "a first run without a key is not continued with one": [stateOf("prod", ["m1"]), prepared],
         "a running cluster first learns to read with the key": [running(), prepared],
         "that is repeated until it has succeeded": [{ ...running(undefined, prepared), ...key }, prepared],
         "also if it has stopped before the masters had the key": [{ ...running(), ...key }, prepared],
@@ -44,6 +48,16 @@ describe("encryption and the audit log without a setting", () => {
     for (const [title, [state, encryption]] of Object.entries(phases)) {
         it(title, () => assert.deepEqual(defaults(state), { audit: "metadata", encryption }));
     }
+
+    it("make no key in a first run that has begun without one", () => {
+        assert.deepEqual(defaults(stateOf("prod", ["m1"])), { audit: "metadata" });
+    });
+
+    it("stay as they are while all masters are replaced", () => {
+        const successors = { masters: [{ name: "m4", host: "192.0.2.14" }] };
+        assert.deepEqual(defaults(running(), successors), {});
+        assert.deepEqual(defaults(running("0-read secrets", prepared), successors), { encryption: prepared });
+    });
 
     it("follow a cluster that is renamed", () => {
         for (const alias of [{ name: "prod" }, component]) {
@@ -68,7 +82,8 @@ describe("encryption and the audit log without a setting", () => {
     it("reach an adopted cluster after the run that makes it managed, and leave its own keys alone", () => {
         const managed = (past) => safeDefaults(smallCluster({ adoption: "managed" }), () => past);
         assert.deepEqual(defaults({}, { masters: [{ name: "m1", host: "192.0.2.11", adopt: true }] }), {});
-        assert.deepEqual(managed({ isAdopted: true }), {});
+        const adoption = { [`urn:pulumi:s::p::${clusterType}$${adoptionType}::prod-adoption`]: {} };
+        assert.deepEqual(defaults({ ...running(), ...adoption }, { adoption: "managed" }), {});
         assert.deepEqual(managed({}), { audit: "metadata", encryption: prepared });
         assert.deepEqual(managed({ usesBroughtKeys: true }), { audit: "metadata" });
     });
