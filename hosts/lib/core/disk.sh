@@ -29,5 +29,8 @@ put_marker() {
 # keep_copy FILE COPY: saves a copy that survives a power loss. Only root can read it.
 keep_copy() { install -D -m 0600 "$1" "$2.tmp" && put_marker "$2"; }
 
+# spare_copy COPY NEW: is called before NEW takes the name of a safety copy. An earlier one stays, as COPY.DIGEST.
+spare_copy() { [ ! -e "$1" ] || cmp -s "$1" "$2" || ln -f "$1" "$1.$(sha256sum <"$1" | cut -c 1-8)"; }
+
 # Prints a new place for data that etcd no longer uses.
 folder_for_former_data() { echo "/var/lib/kubeadm-ha/etcd-before-recovery-$(date --utc +%Y-%m-%dT%H-%M-%SZ)"; }

@@ -9,7 +9,7 @@ readonly lib_recorded_settings=1
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/node/endpoint.sh"
 
-# Has the changed files that the last repair has replaced, below their whole paths.
+# Has the changed files that repairs have replaced, below their whole paths.
 readonly before_repair=/var/lib/kubeadm-ha/before-repair
 
 recorded_value() { awk -F '\t' -v setting="$1" '$1 == setting { print $2 }' "$recorded"; }
@@ -57,6 +57,7 @@ restore_file() {
 keep_changed_file() {
   [ -e "$1" ] || return 0
   install -d -m 0700 "$before_repair"
+  spare_copy "$before_repair$1" "$1"
   keep_copy "$1" "$before_repair$1"
   note_announced "$1"
 }

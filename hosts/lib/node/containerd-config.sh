@@ -5,6 +5,7 @@
 
 [[ -v lib_containerd_config ]] && return
 readonly lib_containerd_config=1
+. "$STEP_LIB/core/disk.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/images.sh"
@@ -217,6 +218,7 @@ say_what_is_kept() {
 # Replaces config.toml last, after its imports are on the disk.
 place_containerd_config() {
   local file
+  [ ! -e "$found_containerd_config.new" ] || spare_copy "$found_containerd_config" "$found_containerd_config.new"
   for file in "$found_containerd_config" "$own_containerd_config" "$containerd_config"; do
     [ -e "$file.new" ] || continue
     sync --data "$file.new"

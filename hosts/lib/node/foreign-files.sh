@@ -72,6 +72,7 @@ keep_unknown_files() {
   files=$(files_in /etc/kubernetes/manifests /etc/cni/net.d | grep -vxFf "$foreign_files" \
     | grep -v -e '/\(kube-apiserver\|kube-controller-manager\|kube-scheduler\|etcd\)\.yaml$' \
     | grep -vxF "$(printf '/etc/cni/net.d/%s\n' "${addon_cni_files[@]}" && printf '%s\n' "${addon_files[@]}" "$reset_network")") || return 0
+  spare_copy "$removed_files" /dev/null
   pack_files "$removed_files" <<<"$files"
   say "removes these files, with a backup in $removed_files: ${files//$'\n'/ }"
 }

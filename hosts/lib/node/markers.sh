@@ -16,7 +16,7 @@ readonly marker_table=(
   # From `prepare`, which does not run again before a failed join is repeated. The step `reset` removes it.
   needed:settings-reverts
   # Ways back, and the list of the files of other programs.
-  kept:{retained,undoing-reset,removed-files.tar,before-adoption,foreign-files}
+  kept:{retained,undoing-reset,'removed-files.tar*',before-adoption,foreign-files}
   # Of the packages and the container runtime, which stay.
   kept:{bundle-imported,bundle-installed,containerd-before.toml,containerd-before-own.toml,settings,settings-accepted,settings-before,settings-files}
   # Of a load balancer on the same host.

@@ -68,6 +68,15 @@ describe("existing files of other programs on a node", () => {
         );
     });
 
+    it("stay in their backup if another reset makes one", () => {
+        bash("note_foreign_files");
+        for (const content of ["first", "second"]) {
+            host.write("etc/cni/net.d/87-podman.conflist", content);
+            bash("keep_foreign_files");
+        }
+        assert.equal(bash('for one in "$removed_files"*; do tar -xOPf "$one"; done'), "secondfirst");
+    });
+
     function bash(script: string): string {
         const { stdout, stderr } = host.run(
             ["node/foreign-files"],
