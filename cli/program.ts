@@ -168,7 +168,7 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
         () => require("./recover/main"),
     )
         .option("--from <host>", "continues from this remaining master: the one with the newest data")
-        .option("--snapshot <name>", "restores this snapshot, on the host of --from or the first that has it")
+        .option("--snapshot <name>", "restores this snapshot, on the host of --from or one that has it")
         .addOption(
             new Option("--all-lost", "lets 'pulumi up' create the masters again").conflicts(["from", "snapshot"]),
         )

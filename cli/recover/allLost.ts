@@ -1,10 +1,12 @@
 import { type Failure, failedAtInWords, seemsToRun } from "../../components/ssh/failure";
 import { commandLine } from "../../config/commandLine";
 import { type Outcome, runStep } from "../hostSteps";
+import { storedSnapshots } from "../snapshots";
 import type { ClusterInState, HostInState } from "../stack/clusterInState";
 import { onlyCluster } from "../stack/stack";
 import { notLostInWords } from "./notLost";
 import type { CommandOptions } from "./recover";
+import { type Restorable, restorableInWords } from "./restorable";
 import { controlPlaneOf } from "./restorePlan";
 import { surveyOf, surveyStep } from "./survey";
 import { withoutCluster, withoutControlPlane } from "./withoutNodes";
@@ -36,6 +38,7 @@ export async function forgetLostCluster({ agreed, say, stack }: CommandOptions):
     const hasEtcd = refuseLiving(cluster, answers);
     const lost = hasEtcd ? masters : controlPlane;
     refuseTroubled(lost, answers);
+    const stored: Restorable = cluster.bucket && !hasEtcd ? await storedSnapshots(cluster.bucket) : undefined;
     say(
         [
             `Forgets all ${hasEtcd ? "masters" : "hosts"} of the cluster ${cluster.name} in Pulumi's state. Its CAs and keys stay.`,
@@ -51,6 +54,8 @@ export async function forgetLostCluster({ agreed, say, stack }: CommandOptions):
                       "If they run or come back, there are two clusters with the same CA.",
                       "Other hosts that answer are reset. The next pulumi up creates the cluster again, on the hosts in the configuration.",
                       "It is empty until you restore a snapshot.",
+                      "",
+                      ...restorableInWords(stored),
                   ]),
             "",
         ].join("\n"),
@@ -73,7 +78,8 @@ export async function forgetLostCluster({ agreed, say, stack }: CommandOptions):
     stack.changeState((present) =>
         hasEtcd ? withoutControlPlane(present, cluster.name, names) : withoutCluster(present, cluster.name),
     );
-    const restore = hasEtcd ? "" : `, and '${commandLine("recover", "--snapshot NAME")}'`;
+    const newest = (Array.isArray(stored) && stored[0]?.name) || "NAME";
+    const restore = hasEtcd ? "" : `, and '${commandLine("recover", `--snapshot ${newest}`)}'`;
     say(`Set the new hosts in the configuration. Then run 'pulumi up'${restore}.`);
     return 0;
 }

@@ -24,7 +24,7 @@ export function controlPlaneOf({ masters, etcdHosts }: ClusterInState): HostInSt
 
 /**
  * @param listed the snapshots, and the hosts of the control plane that do not answer
- * @param from name of the host that restores it. Default: one that has it, or else one that can fetch it from S3
+ * @param from name of the host that restores it. Default: the one whose copy holds most, or else one that can fetch it from S3
  * @throws Error if this is not possible
  */
 export function planRestore(
@@ -38,16 +38,17 @@ export function planRestore(
     const found = listed.snapshots.filter((one) => one.name === name);
     const able = answering(cluster.etcdHosts).filter((host) => !from || host.name === from);
     const listing = able.find((host) => !listed.unlisted.has(host.name));
-    const member =
-        able.find((host) => found.some((one) => one.host === host.name)) ??
-        (found.some(({ host }) => !host) ? listing : undefined);
+    // Hosts have different snapshots of the same name. A host fetches one only if it has none.
+    const snapshot =
+        found.find((one) => able.some((host) => host.name === one.host)) ?? found.find(({ host }) => !host);
+    const member = snapshot?.host ? able.find((host) => host.name === snapshot.host) : snapshot && listing;
     if (!member && !listing && able.length > 0) {
         const reasons = able.map((host) => `${host.name}: ${listed.unlisted.get(host.name)}`).join("\n");
         throw new Error(
             `The snapshot ${name} may be in S3, but the bucket cannot be listed.\n${reasons}\nNothing was changed.`,
         );
     }
-    if (!member) {
+    if (!snapshot || !member) {
         throw new Error(`No reachable host of etcd has the snapshot ${name}. There are:\n${snapshotsInWords(listed)}`);
     }
     const masters = answering(cluster.masters);
@@ -60,7 +61,7 @@ export function planRestore(
     const others = controlPlaneOf(cluster).filter((host) => host !== member && host !== master);
     const unreachable = others.filter((host) => listed.silent.has(host.name)).map((host) => host.name);
     refuseOtherQuorum(cluster, unreachable);
-    return { snapshot: found[0], member, master, others, unreachable };
+    return { snapshot, member, master, others, unreachable };
 }
 
 function refuseTroubled({ silent, failedAt }: ListedSnapshots): void {
@@ -101,6 +102,9 @@ export function restoreInWords({ snapshot, member, master, others, unreachable }
         ...steps.map((step, index) => `${index + 1}. ${step}`),
         "",
         "Lost: all changes in the cluster after that time. Pods that were created later are deleted; controllers create others.",
+        ...(snapshot.stale
+            ? ["Also lost: the earlier changes that its member had missed, because it had no quorum at that time."]
+            : []),
         ...(names ? [`Also lost, after retainDataDays: the snapshots on ${names}.`] : []),
         ...(unreachable.length > 0
             ? [`${unreachable.join(", ")} must not come back with old data: wipe the disk first (docs/recovery.md).`]

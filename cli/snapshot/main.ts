@@ -1,5 +1,5 @@
 import { runStep } from "../hostSteps";
-import { listSnapshots, snapshotsInWords } from "../snapshots";
+import { listAllSnapshots, snapshotsInWords } from "../snapshots";
 import type { ClusterInState } from "../stack/clusterInState";
 import type { Stack } from "../stack/stack";
 import { testedRestoreInWords, testRestore } from "./testRestore";
@@ -38,9 +38,12 @@ export async function run(stack: Stack, { list, test, key, json }: Options): Pro
         if (!list) {
             failures.push(...(await takeSnapshots(cluster, say)));
         }
-        const listed = await listSnapshots(cluster.etcdHosts, say);
+        const listed = await listAllSnapshots(cluster, say);
         report(snapshotsInWords(listed), listed);
         failures.push(...[...listed.unlisted.keys()].map((host) => `${host} cannot list the bucket`));
+        if (!cluster.bucket && listed.silent.size > 0 && listed.silent.size === cluster.etcdHosts.length) {
+            failures.push(`no host of ${cluster.name} has listed its snapshots, and none are stored in S3`);
+        }
     }
     if (json) {
         console.log(

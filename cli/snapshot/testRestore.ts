@@ -30,7 +30,7 @@ export async function testRestore(
 ): Promise<TestedRestore> {
     const { snapshots } = await listSnapshots(etcdHosts, say);
     // A member that has just joined has none. Those in S3 have no host, and each member can fetch them.
-    const regular = snapshots.filter(({ name }) => /^\d/.test(name));
+    const regular = snapshots.filter(({ name, stale }) => /^\d/.test(name) && !stale);
     const having = etcdHosts.filter(({ name }) => regular.some(({ host = name }) => host === name));
     const hosts = (having.length > 0 ? having : etcdHosts).slice(-1);
     const files = snapshotKeyFile(snapshotKey);

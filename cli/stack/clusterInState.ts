@@ -17,6 +17,8 @@ import { etcdMemberType, masterType, workerType } from "../../components/pulumi/
 import { stepTypes } from "../../components/pulumi/pluginTypes";
 import { type Kind, kindOf, resourceName } from "../../components/pulumi/resourceNames";
 import { type Elevation, elevationOf } from "../../components/ssh/sudo";
+import { snapshots } from "../../config/schema/snapshots";
+import type { Bucket } from "../bucket";
 
 type Connection = types.input.remote.ConnectionArgs;
 
@@ -43,6 +45,8 @@ export interface ClusterInState {
     etcdHosts: HostInState[];
     /** The private key of age for stored snapshots, if there are any. */
     snapshotKey?: string;
+    /** Where the last `pulumi up` has let the hosts store snapshots. */
+    bucket?: Bucket;
     /** The configuration of the last `pulumi up` in which all masters have joined. */
     applied?: AppliedConfig;
     /** That of a run that removes nodes. It differs from `applied` if the run has stopped before they could leave. */
@@ -123,7 +127,9 @@ export function clustersInState(exported: string): ClusterInState[] {
             const hostKeys = machines.flatMap(([, record]) => Object.entries(record?.hostKeys ?? {}));
             const newest = parts.find(({ type }) => type === foundingType)?.outputs?.newestConfig;
             const labels = labelsOf(parts.flatMap((part) => childrenOf(part.urn)));
+            const bucket = bucketOf(cluster, outputs);
             return {
+                ...(bucket && { bucket }),
                 ...(pauses.length > 0 && {
                     lacks: Object.fromEntries(pauses.map(([name, record]) => [name, record?.lacks ?? []])),
                 }),
@@ -164,6 +170,13 @@ export function findHost(clusters: ClusterInState[], from: string, kind: "master
         );
     }
     return found[0];
+}
+
+function bucketOf(cluster: string, outputs: Resource["outputs"]): Bucket | undefined {
+    const applied = revealed(outputs?.applied) as AppliedConfig | undefined;
+    const s3 = snapshots.shape.s3.safeParse(applied?.config?.snapshots?.s3).data;
+    const secretAccessKey = revealed(outputs?.s3SecretAccessKey) as string | undefined;
+    return s3 && { ...s3, prefix: s3.prefix ?? `${cluster}/`, secretAccessKey };
 }
 
 /** The order of resources in a state differs from run to run. */

@@ -3,7 +3,7 @@ import { possibleSecrets, secretsInStackFile } from "../../config/clusterSecrets
 import { masked, rememberSecrets } from "../../config/validation/secrets";
 import { type ClusterHosts, clusterKey, hostsInState, hostsOfStack } from "./clusterHosts";
 import { type ClusterInState, clustersInState } from "./clusterInState";
-import { addConfiguredLogins } from "./configuredLogins";
+import { addConfiguredLogins, addConfiguredS3Secret } from "./configuredLogins";
 import { clearInterruptedRun } from "./interruptedRun";
 import { pulumiOutput, pulumiSync } from "./pulumiSync";
 
@@ -104,7 +104,9 @@ export class Stack {
     async clusters(say: (words: string) => void): Promise<ClusterInState[]> {
         const clusters = this.clustersInState();
         try {
-            await addConfiguredLogins(clusters, this.readSettings());
+            const settings = this.readSettings();
+            addConfiguredS3Secret(clusters, settings);
+            await addConfiguredLogins(clusters, settings);
         } catch (error) {
             say(
                 `Logs in as the last 'pulumi up' did, because the configuration cannot be used: ${(error as Error).message}`,

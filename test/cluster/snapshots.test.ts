@@ -72,7 +72,10 @@ describePart("snapshots in S3", { hosts: ["m1", "w1"] }, () => {
         const uid = cluster.uid();
         assert.match(cluster.stack.forgetLostCluster().output, /The cluster is not lost/);
         await cluster.lose("lb", "m1", "w1");
-        cluster.recover("--all-lost");
+        const { status, stdout, stderr } = cluster.stack.command("snapshot", "--list");
+        assert.equal(status, 0, stderr);
+        assert.match(stdout, new RegExp(`^${name} +\\(S3\\)`, "m"));
+        assert.match(cluster.recover("--all-lost"), /^Snapshot to restore: \d{4}-\S+Z, the newest of \d+ in S3/m);
 
         await cluster.lab.up(["lb", "w1"]);
         await cluster.keepOnly(["m2", "m3", "w1"]);
