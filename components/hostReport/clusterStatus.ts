@@ -28,7 +28,7 @@ export interface ClusterStatus {
     virtualIp?: string;
     /** The earliest expiry of a CA certificate: RFC 3339. */
     casEnd?: string;
-    /** Time of the newest snapshot of etcd with the present minor version of Kubernetes: RFC 3339. */
+    /** Time of the newest snapshot of etcd that can be restored: RFC 3339. */
     lastSnapshot?: string;
     /** Undefined if no API server answers. "unread": one lists the Nodes, but not the workloads. */
     podNetwork?: PodNetwork | "unread";
@@ -125,6 +125,8 @@ export interface EtcdStatus {
     snapshotFailed: boolean;
     /** Set if this member has taken no snapshot for twice their interval. */
     snapshotOverdue?: true;
+    /** Set if its last snapshot cannot be restored any more (hosts/lib/etcd/restorable.sh). */
+    needsSnapshot?: true;
 }
 
 export interface LoadBalancerStatus {
@@ -336,6 +338,7 @@ function etcdOf({ facts }: HostAnswer, member?: Member): EtcdStatus {
         ...(health !== "true" && reason && { alarm: reason }),
         snapshotFailed: (facts["snapshot-result"] ?? "success") !== "success",
         ...(facts["snapshot-overdue"] && { snapshotOverdue: true }),
+        ...(facts["snapshot-needed"] && { needsSnapshot: true }),
     };
 }
 

@@ -282,7 +282,7 @@ function memberProblems(host: HostStatus, { answers, hasLeader }: EtcdStatus, st
 }
 
 function etcdProblems(host: HostStatus, etcd: EtcdStatus, status: ClusterStatus): Finding[] {
-    const { slow, alarm, size, quota, snapshotFailed, snapshotOverdue } = etcd;
+    const { slow, alarm, size, quota, snapshotFailed, snapshotOverdue, needsSnapshot } = etcd;
     const ofMember = memberProblems(host, etcd, status);
     if (ofMember.length > 0) {
         return ofMember;
@@ -300,7 +300,10 @@ function etcdProblems(host: HostStatus, etcd: EtcdStatus, status: ClusterStatus)
             : []),
         ...(alarm ? [alarmProblem(alarm)] : []),
         ...(snapshotFailed ? [yellow("its last snapshot of etcd has failed", takeSnapshot)] : []),
-        ...(snapshotOverdue && !snapshotFailed
+        ...(needsSnapshot
+            ? [yellow("its last snapshot of etcd cannot be restored, or is unfinished", takeSnapshot)]
+            : []),
+        ...(snapshotOverdue && !snapshotFailed && !needsSnapshot
             ? [
                   yellow(
                       "it has taken no snapshot of etcd for more than twice snapshots.intervalHours",

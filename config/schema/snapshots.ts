@@ -34,7 +34,7 @@ export const snapshots = z.strictObject({
         .min(0)
         .max(1000)
         .default(8)
-        .describe("Number of snapshots that each member keeps. With `0`, only `kubeadm-ha snapshot` takes one.")
+        .describe("Number of snapshots that each member keeps. With `0`, none is taken on a schedule.")
         .meta({ examples: [8] }),
     s3: s3
         .optional()

@@ -25,7 +25,7 @@ export ETCD=${ETCD:-external}
 . "$STEP_LIB/core/own-tools.sh"
 . "$STEP_LIB/core/recorded-settings.sh"
 . "$STEP_LIB/etcd/raft.sh"
-. "$STEP_LIB/etcd/snapshots.sh"
+. "$STEP_LIB/etcd/restorable.sh"
 . "$STEP_LIB/load-balancer/forward.sh"
 . "$STEP_LIB/load-balancer/nginx.sh"
 . "$STEP_LIB/load-balancer/virtual-ip.sh"
@@ -211,11 +211,11 @@ tell_member() {
 }
 
 tell_snapshots() {
-  local newest minor result started
-  newest=$(list_snapshots | newest_time)
-  # One of another minor version cannot be restored.
-  minor=$(kubelet --version 2>/dev/null | cut -d. -f2)
-  fact snapshot "$(list_snapshots | grep -F "${minor:+kubernetes=1.$minor.}" | newest_time)"
+  local newest result started
+  newest=$(newest_restorable '*')
+  newest=${newest:+$(value_in "$newest.conf" taken)}
+  fact snapshot "$newest"
+  if needs_new_snapshot; then fact snapshot-needed yes; fi
   [ "${SNAPSHOTS_KEPT:-0}" != 0 ] || return 0
   if result=$(unit_property kubeadm-ha-snapshot.service Result) && started=$(unit_property kubeadm-ha-snapshot.timer ActiveEnterTimestamp); then
     fact snapshot-result "$result"
@@ -224,8 +224,6 @@ tell_snapshots() {
     printf 'trouble\t%s\n' "$(finding yellow "systemd does not tell whether snapshots are taken$(last_words)" "see 'systemctl status kubeadm-ha-snapshot' on this host")"
   fi
 }
-
-newest_time() { grep -o 'taken=[^[:space:]]*' | cut -d= -f2 | sort | tail -n 1; }
 
 # unit_property UNIT NAME: times are in UTC, because the names of other zones are ambiguous.
 unit_property() { TZ=UTC timeout 10 systemctl show --property "$2" --value "$1" 2>"$STEP_LOG"; }

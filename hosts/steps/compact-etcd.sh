@@ -13,7 +13,7 @@ receive_files
 require_other_members
 revision=$(status_field Revision) || refuse_silent_etcd
 end=$((SECONDS + HISTORY_SECONDS))
-keep_snapshot "$(snapshot_time)"
+keep_regular_snapshot
 # While etcd is full, waiting would prolong the outage, and few revisions are recent: only deletes make new ones.
 if [ "$SECONDS" -lt "$end" ] && ! is_full; then
   say "waits until revision $revision is $HISTORY_SECONDS s old"

@@ -38,6 +38,7 @@ if ! is_whole "$snapshots/$SNAPSHOT" && has_store; then
   . "$store_settings"
   make_snapshot_folder
   fetch_snapshot "$SNAPSHOT" "$snapshots/fetched"
+  refuse_unsuitable_snapshot "$snapshots/fetched/$SNAPSHOT" # else it would count as one of this host's
   write_out_files "$snapshots/fetched"
   mv "$snapshots/fetched/$SNAPSHOT".{db,conf} "$snapshots"
 fi

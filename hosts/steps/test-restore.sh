@@ -4,6 +4,7 @@ set -euo pipefail
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/etcd/etcd.sh"
+. "$STEP_LIB/etcd/restorable.sh"
 . "$STEP_LIB/etcd/restore.sh"
 . "$STEP_LIB/etcd/snapshot-store.sh"
 . "$STEP_LIB/etcd/snapshots.sh"
@@ -25,8 +26,7 @@ get_newest_snapshot() {
     fetch_snapshot "$name" "$test_folder"
     return
   fi
-  name=$(newest_first '[0-9]*' | sed -n 1p)
-  name=$(basename "${name%.db}")
+  name=$(described_snapshots '[0-9]*' | sed -n '1s|.*/||p')
   [ -n "$name" ] || die "there is no regular snapshot yet, and those from before a change are not tested" "take one with 'npx kubeadm-ha snapshot'"
   (umask 077 && mkdir -p "$test_folder")
   cp "$snapshots/$name".{db,conf} "$test_folder"

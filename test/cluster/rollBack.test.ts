@@ -78,8 +78,7 @@ spec: { deviceSelector: { driver: example.com }, taint: { key: example.com/broke
 
     it("passes kubeadm's end-to-end suite", () => cluster.passesSuite());
 
-    it("can restore a new snapshot", () => {
-        cluster.stack.takeSnapshot();
+    it("has ended with a snapshot that can be restored", () => {
         const { status, output } = cluster.stack.testRestore();
         assert.equal(status, 0, output);
     });

@@ -29,6 +29,11 @@ describePart(
             assert.match(stdout, /has pods with tokens of the previous key/);
         });
 
+        it("ends with a snapshot that can be restored", () => {
+            const { status, output } = cluster.stack.testRestore();
+            assert.equal(status, 0, output);
+        });
+
         it("leaves clean hosts when the cluster is destroyed", () => {
             cluster.destroy();
             return cluster.areClean([...cluster.masters, ...cluster.members]);

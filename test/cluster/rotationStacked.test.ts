@@ -70,6 +70,13 @@ describePart("rotation of the CAs and the service-account key", needs, () => {
         }
     });
 
+    it("ends with a snapshot that can be restored, unlike the earlier ones", () => {
+        const { status, output } = cluster.stack.testRestore();
+        assert.equal(status, 0, output);
+        const { stdout } = cluster.stack.command("snapshot", "--list");
+        assert.match(stdout, /^before-ca-change .*cannot be restored: it is from before or during a CA rotation$/m);
+    });
+
     it("rejects certificates and tokens that were signed with the old keys", async () => {
         const asked = async (words: string) => (await cluster.lab.ssh("m1", words, { check: false })).stdout.trim();
         const status = "--silent --insecure --output /dev/null --write-out '%{http_code}'";

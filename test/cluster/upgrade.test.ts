@@ -65,6 +65,11 @@ describePart("upgrade of three masters and two workers", needs, () => {
         assert.equal(await cluster.snapshotsOn("m2"), "");
     });
 
+    it("ends with a snapshot that can be restored", () => {
+        const { status, output } = cluster.stack.testRestore();
+        assert.equal(status, 0, output);
+    });
+
     it("upgrades one node at a time: masters first, then workers", () => takesTurns(cluster, "maintain", nodes()));
 
     it("plans no changes after the upgrade", () => assert.deepEqual(cluster.stack.plan(), []));

@@ -32,7 +32,8 @@ export interface Operation {
 const ofMaintain: FileMatcher = (host, file) =>
     file === (host === worker ? "/etc/kubeadm-ha/certificates-until" : "/var/lib/kubeadm-ha/settings-applied");
 const ofUpgrade = /^\/var\/lib\/kubeadm-ha\/(last-upgrade|snapshots\/before-[\d.]+\.(conf|db))$/;
-const ofTimer = /^\/var\/lib\/kubeadm-ha\/snapshots\/[\dT-]+Z\.(conf|db)$/;
+// Also those of a repeated upgrade, and from its end.
+const ofTimer = /^\/var\/lib\/kubeadm-ha\/snapshots\/(before-[\d.]+-)?[\dT-]+Z\.(conf|db)$/;
 // After a kill or a full disk, a step cannot tell its own changes from edits by hand, so it keeps copies (edits.sh).
 const ofPossibleEdit = /^\/var\/lib\/kubeadm-ha\/settings-edited\/.*\.[\da-f]{8}$/;
 

@@ -23,13 +23,24 @@ describe("a rollback, with the engine", function () {
             .commands()
             .slice(before)
             .flatMap((line) => {
-                const [, address, step] = /^(\S+) .*\/step (\w+-rollback|follow-addons|maintain)/.exec(line) ?? [];
+                const [, address, step] =
+                    /^(\S+) .*\/step (\w+-rollback|follow-addons|maintain|snapshot \w+)/.exec(line) ?? [];
                 return step ? `${names[address]} ${step}` : [];
             });
         return { ...run, steps };
     }
 
     const beginning = ["m1 rehearse-rollback", "m1 begin-rollback"];
+
+    /** Source: hosts/status/status.sh and nodes.template */
+    const needingSnapshot = [
+        ...["membership\tjoined", "api-server\t200", "endpoint\t200", "nodes\tlisted"].map((one) => `fact\t${one}`),
+        ...['etcd-health\t{"health":"true"}', "etcd_server_has_leader\t1", "snapshot-needed\tyes"].map(
+            (one) => `fact\t${one}`,
+        ),
+        ...["m1", "w1", "w2"].map((name) => `node\t${name}\tv1.37.2\t\t\t\tReady`),
+        "",
+    ].join("\n");
 
     before(async () => {
         cluster = await StandInCluster.start("rollback");
@@ -84,10 +95,22 @@ describe("a rollback, with the engine", function () {
         assert.deepEqual(cluster.stack.plan(), []);
     });
 
-    it("has the usual order in the next upgrade, and then refuses the setting that is left over", () => {
+    it("has the usual order in the next upgrade, ends it with a snapshot, and then refuses the setting that is left over", () => {
         configure("1.37.2", { rollBackFrom: "1.37.2" });
+        cluster.hosts.answer("127.0.0.11", `from=1.36.3\n${needingSnapshot}`);
+        cluster.hosts.runWith(`cat >/dev/null
+            case $SSH_ORIGINAL_COMMAND in *snapshot*) echo 'is full' >&2; exit 1 ;; esac
+            echo "\${SSH_CONNECTION% *} $SSH_ORIGINAL_COMMAND" | cut -d' ' -f3- >>"\${0%/*}/commands"; echo from=1.36.3`);
         const { output, steps } = up();
+        cluster.hosts.thaw();
         assert.deepEqual(steps, ["m1 maintain", "m1 follow-addons", "w1 maintain", "w2 maintain"], output);
+        assert.match(output, /a new one has failed on m1:\s+.*is full/);
+
+        // The upgrade is complete only with its snapshot.
+        const again = up("--skip-preview");
+        cluster.hosts.answer("127.0.0.11", "from=1.36.3\n");
+        assert.deepEqual([again.status, again.steps], [0, ["m1 snapshot store"]], again.output);
+        assert.doesNotMatch(again.output, /its last snapshot/);
         configure("1.36.3", { rollBackFrom: "1.37.2" });
         assert.throws(() => cluster.stack.planAsDiff(), /rollBackFrom is left over/);
     });

@@ -1,7 +1,7 @@
 import { strict as assert } from "node:assert";
 import { assertRefused } from "../support/steps/checks";
 import type { Cluster } from "../support/steps/cluster";
-import { oneMaster, onStacked, preparedMaster, situation } from "../support/steps/situations";
+import { oneMaster, onStacked, preparedMaster, situation, stackedCluster } from "../support/steps/situations";
 import { commandStep } from "../support/steps/steps";
 
 /** Makes the calls of a program fail whose arguments match a pattern of the shell. */
@@ -37,6 +37,27 @@ describe("the step snapshot", () => {
         const cluster = await oneMaster();
         cluster.switchOff("m1");
         await assertRefused(cluster, [snapshot], /its etcd member does not run/);
+    });
+
+    it("takes none if the member has no quorum, and so may lack writes", async () => {
+        const cluster = await stackedCluster();
+        cluster.switchOff("m2", "m3");
+        assert.match((await cluster.attempt(snapshot)).stderr, /failed: .*may lack the latest writes/);
+        assert.equal(taken(cluster), "0");
+    });
+
+    it("stays due at the end of a run until it is stored", async () => {
+        const cluster = await oneMaster();
+        const atEnd = (order: string) => ({
+            ...snapshot,
+            input: async (printed) => ({ ...(await snapshot.input(printed)), args: [order] }),
+        });
+        const isDue = () => cluster.host("m1").has("var/lib/kubeadm-ha/snapshots/due");
+        cluster.shell("m1", "echo 'exit 1' >/etc/kubeadm-ha/snapshot-store.conf");
+        assert.equal((await cluster.attempt(atEnd("store"))).status, 1);
+        assert.deepEqual([taken(cluster), isDue()], ["1", true]);
+        await cluster.run(atEnd("keep"));
+        assert.deepEqual([taken(cluster), isDue()], ["2", false]);
     });
 
     it("does nothing on a host that has not joined", async () => {

@@ -31,7 +31,9 @@ const withMasterBack = afterSteps(withWorkerBack, back("m1", "maintain"));
 const etcdOf = (cluster: Cluster, master: string) => /etcd:([\d.]+)/.exec(cluster.read(`pods/${master}.etcd`))?.[1];
 
 /** Pulumi runs `maintain` on a master that it has not reached only if `stage` asks for that. */
-async function goForward(cluster: Cluster, isReached = true): Promise<void> {
+async function goForward(cluster: Cluster, isReached = true, wasComplete = false): Promise<void> {
+    const lastResort = () => cluster.shell("m1", `cat /var/lib/kubeadm-ha/snapshots/before-${versions.new}*.conf`);
+    const before = lastResort();
     const report = await cluster.run(...forward("m1", "prepare", "stage"));
     if (isReached || /^reversed=/m.test(report)) {
         await cluster.run(...forward("m1", "maintain"));
@@ -39,6 +41,10 @@ async function goForward(cluster: Cluster, isReached = true): Promise<void> {
     assertConsistsOf(cluster, masters, nodes);
     assertRuns(cluster, "m1", versions.new);
     assert.equal(cluster.read("version"), versions.new);
+    assert.ok(lastResort().includes(before), "the snapshot from before the upgrade was replaced");
+    if (!wasComplete) {
+        assert.equal(lastResort(), before, "data of the newer version counts as from before the upgrade");
+    }
     assert.equal(etcdOf(cluster, "m1"), "3.7.0");
     assert.ok(!cluster.list(".").includes("downgrade"));
     assert.equal(
@@ -129,6 +135,8 @@ describe("rollback of a finished upgrade", function () {
         assert.ok(!cluster.list(".").includes("downgrade"));
     });
 
+    it("keeps the snapshot from before the upgrade when it is reverted", async () => goForward(await withMasterBack()));
+
     it("changes no master before kube-proxy", async () => {
         const cluster = await withWorkerBack();
         cluster.shell(
@@ -148,6 +156,6 @@ describe("rollback of a finished upgrade", function () {
         const before = cluster.save();
         await cluster.run(...begin);
         assert.deepEqual(cluster.changes(before), []);
-        await goForward(cluster);
+        await goForward(cluster, true, true);
     });
 });

@@ -16,6 +16,7 @@ import type { Runner } from "../runnerChoice";
 import { someNames } from "../someNames";
 import type { ChangedHost } from "./changedHosts";
 import type { Changes } from "./changes";
+import { renewSnapshots } from "./snapshot";
 
 /** Seconds in which a host must work. The run waits less for one that may only be waiting for the user. */
 const limits = { usual: 300, forUsersNetwork: 120 };
@@ -24,9 +25,9 @@ const limits = { usual: 300, forUsersNetwork: 120 };
 const shown = 10;
 
 /**
- * Judges the cluster as `status` does, and waits until the hosts work that this run has joined or restarted. Other findings are
- * warnings.
- * @throws RunError if such a host does not work, or if no master gives a report
+ * Judges the cluster as `status` does, and waits until the hosts work that this run has joined or restarted. Then takes a snapshot
+ * if one is needed. Other findings are warnings.
+ * @throws RunError if such a host does not work, if no master gives a report, or if the snapshot fails
  */
 export async function waitForChangedHosts(run: Run, { recorded }: Changes): Promise<void> {
     const { plan, inputs, cluster } = run;
@@ -54,6 +55,9 @@ export async function waitForChangedHosts(run: Run, { recorded }: Changes): Prom
     const lastMissing = await waitFor(findMissing, limits.usual, cluster);
     // Some verdicts change when the time is over.
     const missing = status ? verdicts.missing(status) : lastMissing;
+    if (status && missing.length === 0) {
+        status = await renewSnapshots(run, status);
+    }
     const findings = status ? findingsOf(status, leavingHosts(plan, previous)) : [];
     const advice = `'${commandLine("status", `--stack ${pulumi.getStack()}`)}' shows all findings.`;
     if (missing.length > 0) {

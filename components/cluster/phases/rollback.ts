@@ -1,5 +1,4 @@
 import * as pulumi from "@pulumi/pulumi";
-import { commandLine } from "../../../config/commandLine";
 import { rollBackFrom } from "../../../config/upgradePolicy";
 import { type DeliveredFile, listFile } from "../../hostFiles/delivery";
 import type { ClusterContext } from "../../nodes/clusterContext";
@@ -124,8 +123,7 @@ export async function adviseAfterRollback({ plan, checked, cluster }: Run): Prom
     const from = rollBackFrom(plan);
     if (from && masterVersions(plan, (await checked).previous).includes(from)) {
         await pulumi.log.info(
-            `The cluster is back on Kubernetes ${plan.kubernetesVersion}. Remove upgrade.rollBackFrom and upgrade.acceptLoss, ` +
-                `run 'pulumi up', and take a snapshot with '${commandLine("snapshot")}'.`,
+            `The cluster is back on Kubernetes ${plan.kubernetesVersion}. Remove upgrade.rollBackFrom and upgrade.acceptLoss, and run 'pulumi up'.`,
             cluster,
         );
     }

@@ -132,10 +132,11 @@ finish_with_kubeadm() {
   wait_until 600 "the control plane of this host is healthy" control_plane_healthy
 }
 
-# Replaces an earlier snapshot until kubeadm has changed this master, because the earlier attempt may be long ago.
+# Each attempt takes one, because the last may be long ago. But once an API server of the new version has run, as in a rollback
+# that is reverted, the data is not from before the upgrade. another_master_is_older looks for the configured version.
 keep_snapshot_of_before() {
-  local name=before-$KUBERNETES_VERSION
-  if [ ! -s "$snapshots/$name.db" ] || ! grep -q "image: .*:v$KUBERNETES_VERSION\$" "$manifests/kube-apiserver.yaml"; then keep_snapshot "$name"; fi
+  grep -q "image: .*:v$KUBERNETES_VERSION\$" "$manifests/kube-apiserver.yaml" || goes_forward_again || another_master_is_older \
+    || keep_snapshot "before-$KUBERNETES_VERSION"
 }
 
 # The ConfigMap kubeadm-config has the version of the cluster, or the one that it is being upgraded to.

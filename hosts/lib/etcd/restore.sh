@@ -7,11 +7,11 @@
 readonly lib_restore=1
 . "$STEP_LIB/core/disk.sh"
 . "$STEP_LIB/core/say.sh"
-. "$STEP_LIB/core/version.sh"
 . "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/etcd/alone.sh"
 . "$STEP_LIB/etcd/etcd.sh"
 . "$STEP_LIB/etcd/raft.sh"
+. "$STEP_LIB/etcd/restorable.sh"
 . "$STEP_LIB/etcd/snapshots.sh"
 . "$STEP_LIB/node/manifests.sh"
 
@@ -49,27 +49,22 @@ is_in_place() { [ "$(cat "$restoring/done" 2>/dev/null)" = "$1" ]; }
 
 # Saves the present state. Without a leader, an earlier attempt has saved it.
 keep_replaced_data() {
-  local name
   if [ "$leader" = no ]; then
     [ ! -e "$restoring/replaced" ] || return 0
     die "etcd has no quorum, so its present state cannot be saved" "start the members that are down: switch their hosts on, or run $(repair_command ''); if they will not come back, see docs/recovery.md"
   fi
-  name=replaced-$(snapshot_time)
-  keep_snapshot "$name"
+  keep_snapshot "replaced-$(snapshot_time)"
   mkdir -p "$restoring"
-  echo "$name" >"$restoring/replaced.tmp"
+  echo "$kept_name" >"$restoring/replaced.tmp"
   put_marker "$restoring/replaced"
 }
 
 # refuse_unsuitable_snapshot PATH: without ".db".
 refuse_unsuitable_snapshot() {
-  local name=${1##*/} version
+  local name=${1##*/} obstacle
   is_whole "$1" || die "this host has no complete snapshot $name" "choose another one: $see_snapshots"
-  [ "$(value_in "$1.conf" cas)" = "$(present_cas)" ] \
-    || die "the snapshot $name is from before or during a CA rotation, and tokens and certificates in it are no longer valid" "choose a newer one: $see_snapshots"
-  version=$(value_in "$1.conf" kubernetes)
-  [ "$(minor_of "$version")" = "$(minor_of "$KUBERNETES_VERSION")" ] \
-    || die "the snapshot $name is of Kubernetes $version, and this cluster runs $KUBERNETES_VERSION" "choose one of the same minor version: $see_snapshots"
+  obstacle=$(obstacle_to_restore "$1")
+  [ -z "$obstacle" ] || die "the snapshot $name cannot be restored: $obstacle" "choose another one: $see_snapshots"
 }
 
 # stage_restore NAME: the revisions continue a billion after the present ones, or after those of the snapshot if they are

@@ -24,12 +24,12 @@ export class UpgradeCluster extends LabCluster {
         this.stack.configure({ cluster: this.config(this.masters, this.workers, atVersion(version)) });
     }
 
-    /** Mode and name of each snapshot. */
+    /** Mode and name of the first snapshot of each change. */
     async snapshotsOn(host: string): Promise<string> {
         const folder = "/var/lib/kubeadm-ha/snapshots";
         const { stdout } = await this.lab.ssh(
             host,
-            `cd ${folder} 2>/dev/null && stat --format '%a %n' before-*.db || true`,
+            `cd ${folder} 2>/dev/null && stat --format '%a %n' before-*[!Z].db || true`,
         );
         return stdout.trim();
     }

@@ -1,4 +1,5 @@
 import { strict as assert } from "node:assert";
+import { createHash } from "node:crypto";
 import { utimesSync } from "node:fs";
 import { join } from "node:path";
 import { placesOf } from "../../../components/hostFiles/places";
@@ -16,16 +17,26 @@ describe("status of regular snapshots, every 6 hours", () => {
         host.write("etc/kubernetes/manifests/etcd.yaml", "");
         host.write("var/lib/kubeadm-ha/joined", "yes\n");
         host.write("var/lib/kubeadm-ha/snapshots/one.db", "");
+        host.write("etc/kubeadm-ha/host.conf", "KUBERNETES_VERSION=1.37.2\n");
+        host.write("etc/kubernetes/pki/etcd/ca.crt", "CA");
     });
     after(() => host.remove());
 
     const hoursAgo = (hours: number): Date => new Date(Date.now() - hours * 3_600_000);
 
+    function descriptionOf(taken: string, other: object = {}): string {
+        const cas = createHash("sha256").update("CA").digest("hex").slice(0, 16);
+        const values = { taken, size: 0, kubernetes: "1.37.1", members: "m1", cas, ...other };
+        return Object.entries(values)
+            .map(([key, value]) => `${key}=${value}\n`)
+            .join("");
+    }
+
     /** @param ages in hours. @param shell changes the stand-ins */
-    function findings(ages: { joined?: number; timer?: number; snapshot?: number }, shell = ""): string[] {
+    function findings(ages: { joined?: number; timer?: number; snapshot?: number }, shell = "", other = {}): string[] {
         const { joined = 100, timer = 100, snapshot } = ages;
         utimesSync(join(host.path, "var/lib/kubeadm-ha/joined"), hoursAgo(joined), hoursAgo(joined));
-        const description = snapshot ? `taken=${hoursAgo(snapshot).toISOString().slice(0, 19)}Z\n` : "";
+        const description = snapshot ? descriptionOf(`${hoursAgo(snapshot).toISOString().slice(0, 19)}Z`, other) : "";
         host.write("var/lib/kubeadm-ha/snapshots/one.conf", description);
         // Source: systemd 252, format_timestamp in src/basic/time-util.c, and org.freedesktop.systemd1(5)
         const input = `ROLE=etcd SNAPSHOTS_KEPT=8 SNAPSHOT_HOURS=6 active=active last_run=success
@@ -58,14 +69,23 @@ describe("status of regular snapshots, every 6 hours", () => {
         assert.deepEqual(findings({ snapshot: 50 }, "SNAPSHOTS_KEPT=0"), []);
     });
 
-    it("shows no snapshot of another minor version as the last one, because it cannot be restored", () => {
-        host.write("var/lib/kubeadm-ha/snapshots/one.conf", "taken=2027-01-04T05:52:00Z\nkubernetes=1.37.2\n");
-        const lastWith = (version: string) => {
-            const input = `ROLE=etcd; timeout() { false; }; curl() { false; }; kubelet() { echo Kubernetes v${version}; }`;
+    it("shows only one that can be restored as the last one", () => {
+        const lastWith = (other: object) => {
+            host.write("var/lib/kubeadm-ha/snapshots/one.conf", descriptionOf("2027-01-04T05:52:00Z", other));
+            const input = "ROLE=etcd; timeout() { false; }; curl() { false; }";
             const { stdout } = host.run([], "bash scripts/status/status.sh < <(cat)", { input });
             return /^fact\tsnapshot\t(.+)$/m.exec(stdout)?.[1];
         };
-        assert.deepEqual(["1.37.1", "1.36.3"].map(lastWith), ["2027-01-04T05:52:00Z", undefined]);
+        assert.equal(lastWith({}), "2027-01-04T05:52:00Z");
+        for (const other of [{ kubernetes: "1.36.3" }, { cas: "former" }, { size: 1 }, { members: "" }]) {
+            assert.equal(lastWith(other), undefined, JSON.stringify(other));
+        }
+    });
+
+    it("names a fresh one from before a CA rotation", () => {
+        assert.deepEqual(findings({ snapshot: 1 }, "", { cas: "former" }), [
+            "its last snapshot of etcd cannot be restored, or is unfinished",
+        ]);
     });
 
     it("names a stopped timer and a failed run", () => {
