@@ -88,5 +88,12 @@ export function acceptedRecord(
 
 /** What later runs and the commands read. */
 export function recordedOutputs({ inputs }: Run, accepted: pulumi.Output<ClusterRecord>): pulumi.Inputs {
-    return { record: secretIfAny(accepted), applied: pulumi.secret(accepted.apply(() => inputs.applied)) };
+    return {
+        record: secretIfAny(accepted),
+        applied: pulumi.secret(accepted.apply(() => inputs.applied)),
+        // With it, the commands list the bucket when no host is left.
+        ...(inputs.plan.snapshots.s3 && {
+            s3SecretAccessKey: pulumi.secret(accepted.apply(() => inputs.s3SecretAccessKey)),
+        }),
+    };
 }
