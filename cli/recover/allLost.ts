@@ -1,7 +1,7 @@
 import { type Failure, failedAtInWords, seemsToRun } from "../../components/ssh/failure";
 import { commandLine } from "../../config/commandLine";
 import { type Outcome, runStep } from "../hostSteps";
-import { storedSnapshots } from "../snapshots";
+import { listSnapshots, storedSnapshots } from "../snapshots";
 import type { ClusterInState, HostInState } from "../stack/clusterInState";
 import { onlyCluster } from "../stack/stack";
 import { notLostInWords } from "./notLost";
@@ -38,7 +38,9 @@ export async function forgetLostCluster({ agreed, say, stack }: CommandOptions):
     const hasEtcd = refuseLiving(cluster, answers);
     const lost = hasEtcd ? masters : controlPlane;
     refuseTroubled(lost, answers);
-    const stored: Restorable = cluster.bucket && !hasEtcd ? await storedSnapshots(cluster.bucket) : undefined;
+    const stored = hasEtcd ? undefined : await snapshotsInBucket(cluster);
+    const answering = cluster.etcdHosts.filter(({ name }) => !hasEtcd && "stdout" in (answers.get(name) as Outcome));
+    const local = (await listSnapshots(answering, say)).snapshots.filter(({ host }) => host);
     say(
         [
             `Forgets all ${hasEtcd ? "masters" : "hosts"} of the cluster ${cluster.name} in Pulumi's state. Its CAs and keys stay.`,
@@ -55,7 +57,7 @@ export async function forgetLostCluster({ agreed, say, stack }: CommandOptions):
                       "Other hosts that answer are reset. The next pulumi up creates the cluster again, on the hosts in the configuration.",
                       "It is empty until you restore a snapshot.",
                       "",
-                      ...restorableInWords(stored),
+                      ...restorableInWords(stored, local),
                   ]),
             "",
         ].join("\n"),
@@ -82,6 +84,10 @@ export async function forgetLostCluster({ agreed, say, stack }: CommandOptions):
     const restore = hasEtcd ? "" : `, and '${commandLine("recover", `--snapshot ${newest}`)}'`;
     say(`Set the new hosts in the configuration. Then run 'pulumi up'${restore}.`);
     return 0;
+}
+
+async function snapshotsInBucket({ applied, bucket }: ClusterInState): Promise<Restorable> {
+    return applied ? bucket && storedSnapshots(bucket) : new Error("the state lacks the setting snapshots.s3");
 }
 
 /**

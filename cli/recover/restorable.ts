@@ -3,8 +3,22 @@ import type { Snapshot } from "../snapshots";
 /** The snapshots in the bucket, newest first; or why they are not known. Undefined: the cluster has no bucket. */
 export type Restorable = Snapshot[] | Error | undefined;
 
-/** Says what is left of a cluster whose etcd is lost, before the user agrees to reset the other hosts. */
-export function restorableInWords(stored: Restorable): string[] {
+/**
+ * Says what is left of a cluster whose etcd is lost, before the user agrees to reset the other hosts.
+ * @param local those on hosts that still answer, newest first
+ */
+export function restorableInWords(stored: Restorable, local: Snapshot[] = []): string[] {
+    if (local.length === 0) {
+        return storedInWords(stored);
+    }
+    const [{ host, name }] = local;
+    return [
+        `${host} still has the snapshot ${name}. Copy it from /var/lib/kubeadm-ha/snapshots before you continue.`,
+        ...(stored instanceof Error || stored?.length ? storedInWords(stored) : []),
+    ];
+}
+
+function storedInWords(stored: Restorable): string[] {
     const ownCopy = "Unless you have a copy of one, all objects of the cluster are lost.";
     if (stored instanceof Error) {
         return [

@@ -74,7 +74,7 @@ describePart("rotation of the CAs and the service-account key", needs, () => {
         const { status, output } = cluster.stack.testRestore();
         assert.equal(status, 0, output);
         const { stdout } = cluster.stack.command("snapshot", "--list");
-        assert.match(stdout, /^before-ca-change .*cannot be restored: it is from before or during a CA rotation$/m);
+        assert.match(stdout, /^before-ca-change-\w+ .*cannot be restored: it is from before or during a CA rotation$/m);
     });
 
     it("rejects certificates and tokens that were signed with the old keys", async () => {

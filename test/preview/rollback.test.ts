@@ -133,4 +133,13 @@ describe("a rollback, with the engine", function () {
         configure("1.36.3", { rollBackFrom: "1.37.2" });
         assert.throws(() => cluster.stack.planAsDiff(), /rollBackFrom is left over/);
     });
+
+    it("owes a snapshot that has failed, also if its run has restarted no host", () => {
+        cluster.configure(cluster.config({ retainDataDays: 3, runner: "command" }, ["m1"], ["w1", "w2"]));
+        cluster.hosts.answer("127.0.0.11", needingSnapshot);
+        cluster.hosts.runWith("cat >/dev/null; case $SSH_ORIGINAL_COMMAND in */step\\ snapshot*) exit 1 ;; esac");
+        assert.match(up().output, /a new one has failed on m1/);
+        cluster.hosts.thaw();
+        assert.deepEqual(up().steps, ["m1 snapshot store"]);
+    });
 });

@@ -32,18 +32,20 @@ const shown = 10;
 export async function waitForChangedHosts(run: Run, { recorded }: Changes): Promise<void> {
     const { plan, inputs, cluster } = run;
     const { previous } = await run.checked;
-    const { hosts, mustWork } = await recorded;
+    const { hosts, mustWork, isUnfinished, record } = await recorded;
     // A new node must work before the former ones leave, even if its steps are excluded.
     const successors = leavingNodes(plan, previous).length > 0 ? addedNodes(plan, previous) : [];
     const skipped = (await withoutTheirSteps(hosts)).filter((name) => !successors.includes(name));
     const leftOut = new Set([...skipped, ...pausedWorkers(plan).map(({ name }) => name)]);
     const changed = hosts.map(({ name }) => name).filter((name) => !leftOut.has(name));
     const awaited = new Set(mustWork.filter((name) => !leftOut.has(name)));
-    if (changed.length + awaited.size === 0) {
+    // An unfinished run may still owe its snapshot.
+    const members = isUnfinished && record.isRecorded ? [...plan.masters, ...plan.etcdHosts] : [];
+    const asked = new Set([...changed, ...awaited, ...members.map(({ name }) => name)]);
+    if (asked.size === 0) {
         return;
     }
     const verdicts = new Verdicts(plan, previous, awaited, new Set(changed), inputs.runner.name);
-    const asked = new Set([...changed, ...awaited]);
     const watch = new ClusterWatch(pulumi.getStack(), plan, (name) => inputs.access.login(name), asked);
     let status: ClusterStatus | undefined;
     const findMissing = async (): Promise<string[]> => {

@@ -38,7 +38,7 @@ follow_shared_pki() {
 # The present files may be what has broken this member. It restarts only while the others are healthy.
 keep_snapshot_before_ca_change() {
   if waiting_until "its etcd member answers" within 60 own_member_serves; then
-    keep_snapshot before-ca-change
+    keep_snapshot "before-ca-change-$(present_cas | cut -c1-8)" # each phase is a change of its own, and no repetition
   else
     say "warning: its etcd member does not answer, so this master takes no snapshot before the change of its PKI"
   fi

@@ -25,7 +25,12 @@ describe("encryption and the audit log without a setting", () => {
     });
     const defaults = (state, changes = {}, { name = "prod", aliases = [], recovery = undefined } = {}) =>
         safeDefaults(smallCluster(changes), () =>
-            pastOf(planCluster(smallCluster(changes)), previousByName(state, name, aliases), state, recovery),
+            pastOf(
+                planCluster(smallCluster({ network: { cni: "none" }, ...changes })),
+                previousByName(state, name, aliases),
+                state,
+                recovery,
+            ),
         );
 
     const phases = {

@@ -73,9 +73,9 @@ describe("a query of a library that fails", () => {
     it("does not skip the snapshot before a change of the CAs without a word", () => {
         const script = (serves: string) => `ETCD=stacked; rm -f "$rotation_marker"
             differs_from_shared_pki() { :; }; refuse_unknown_cas() { :; }; cas_in_words() { :; }; restart_control_plane() { exit; }
-            keep_snapshot() { echo "takes $1"; }; api_server_ready() { false; }; own_member_serves() { ${serves}; }
+            keep_snapshot() { echo "takes $1"; }; present_cas() { echo 0123456789; }; api_server_ready() { false; }; own_member_serves() { ${serves}; }
             follow_shared_pki`;
-        assert.match(outcome("control-plane/ca-rotation", script("true")), /^takes before-ca-change/);
+        assert.match(outcome("control-plane/ca-rotation", script("true")), /^takes before-ca-change-01234567$/m);
         assert.match(outcome("control-plane/ca-rotation", script("false")), /^says: warning: .*no snapshot/);
     });
 

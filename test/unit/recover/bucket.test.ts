@@ -1,6 +1,7 @@
 import { strict as assert } from "node:assert";
 import { type Bucket, signedHeaders } from "../../../cli/bucket";
 import { forgetLostCluster } from "../../../cli/recover/allLost";
+import { restorableInWords } from "../../../cli/recover/restorable";
 import { run } from "../../../cli/snapshot/main";
 import { clustersInState } from "../../../cli/stack/clusterInState";
 import { addConfiguredS3Secret } from "../../../cli/stack/configuredLogins";
@@ -30,7 +31,15 @@ describe("the bucket, with all masters dead", () => {
 
     /** A host without a connection fails at once. */
     function stackWith(masters: object[]): Stack {
-        const cluster = { name: "prod", masters, etcdHosts: masters, workers: [], loadBalancers: [], bucket };
+        const cluster = {
+            name: "prod",
+            masters,
+            etcdHosts: masters,
+            workers: [],
+            loadBalancers: [],
+            bucket,
+            applied: {},
+        };
         return { clusters: async () => [cluster] } as unknown as Stack;
     }
 
@@ -54,6 +63,11 @@ describe("the bucket, with all masters dead", () => {
     it("is listed from this machine, without the snapshots of other clusters", async () => {
         const [status, words] = await list();
         assert.deepEqual([status, words.match(/^\S+(?= +\(S3\))/gm)], [0, [...names].reverse()]);
+    });
+
+    it("is not called the only place if a host that answers has snapshots", () => {
+        const local = [{ host: "m2", name: "2027-01-01T00-00-00Z", taken: "2027-01-01T00:00:00Z", size: 1 }];
+        assert.match(restorableInWords(undefined, local).join(), /^m2 still has the snapshot 2027[^,]*$/);
     });
 
     it("has its newest snapshot named before the user agrees to --all-lost", async () => {
