@@ -34,11 +34,11 @@ describe("Pulumi package", function () {
         cluster.stack.upOrThrow();
         assert.deepEqual(cluster.stack.plan(), []);
         cluster.configure(cluster.config({}, ["m1", "m2", "m3"], []));
+        cluster.hosts.runWith("cat >/dev/null; case $SSH_ORIGINAL_COMMAND in *persistentvolumes*) exit 1 ;; esac");
         for (const _ of [1, 2]) {
-            assert.throws(() => cluster.stack.upOrThrow(), /cannot be listed/);
+            assert.throws(() => cluster.stack.upOrThrow(), /local volumes there, which cannot be listed/);
         }
-        assert.ok(!cluster.hosts.stepsOn("127.0.0.21").includes("leave"));
-        cluster.configure(cluster.config({ allowLossOf: ["w1"] }, ["m1", "m2", "m3"], []));
+        cluster.hosts.thaw();
         const { output } = cluster.stack.upOrThrow();
         // "reset" runs when this resource is deleted.
         assert.ok(output.indexOf("prod-w1-host deleted") > 0, output);

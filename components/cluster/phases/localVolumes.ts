@@ -44,33 +44,35 @@ export async function leavingVolumes(run: Run): Promise<LocalVolume[]> {
     return listed.get(run) ?? [];
 }
 
-/**
- * Warns of the local volumes that go with the nodes that leave.
- * @throws RunError if their machines go too, without the user's consent
- */
+/** @throws RunError if local volumes would go with the nodes that leave, without the user's consent */
 export async function checkLocalVolumes(run: Run): Promise<void> {
-    const { plan, cluster } = run;
-    const { previous } = await run.checked;
     const volumes = await leavingVolumes(run);
-    const lines = volumes.map(
-        ({ nodes, description }) => `With ${someNames(nodes)}, the cluster loses ${description}.`,
-    );
-    const guarded = [...new Set(volumes.flatMap(({ nodes }) => nodes))].filter(
-        (name) => previous.machines.get(name)?.instance && !plan.allowLossOf?.includes(name),
-    );
-    if (guarded.length > 0) {
-        const advice = `No node was drained. Move the data and delete the claims, or set allowLossOf: [${guarded.join(", ")}]. Then run 'pulumi up' again. ${seeMachines}`;
-        throw new pulumi.RunError([...lines, advice].join("\n"));
+    const refusal = volumeRefusal(volumes, run.plan.allowLossOf);
+    if (refusal) {
+        throw new pulumi.RunError(refusal);
     }
-    for (const line of lines) {
-        pulumi.log.warn(`${line} The files stay on the host until its machine is deleted`, cluster);
+    for (const volume of volumes) {
+        pulumi.log.warn(`${lossOf(volume)} The files stay on the host until its machine is deleted`, run.cluster);
     }
 }
 
+/** Says why the nodes with these volumes must stay, unless the user has named them all. */
+export function volumeRefusal(volumes: LocalVolume[], allowLossOf: string[] = []): string | undefined {
+    const kept = volumes.filter(({ nodes }) => nodes.some((name) => !allowLossOf.includes(name)));
+    const names = new Set([...allowLossOf, ...kept.flatMap(({ nodes }) => nodes)]);
+    const advice = `No node was drained. Move the data and delete the claims, or set allowLossOf: [${[...names].join(", ")}]. Then run 'pulumi up' again. ${seeMachines}`;
+    return kept.length > 0 ? [...kept.map(lossOf), advice].join("\n") : undefined;
+}
+
+function lossOf({ nodes, description }: LocalVolume): string {
+    return `With ${someNames(nodes)}, the cluster loses ${description}.`;
+}
+
 function findVolumes(nodes: string[], master: AnyMaster): Promise<LocalVolume[]> {
-    return master
-        .kubectl("get persistentvolumes --output json")
-        .then((list) => volumesOn(nodes, list))
+    const find = async (): Promise<LocalVolume[]> =>
+        volumesOn(nodes, await master.kubectl("get persistentvolumes --output json"));
+    return find()
+        .catch(find) // an API server may have just restarted
         .catch(({ message }: Error) => [
             {
                 nodes,

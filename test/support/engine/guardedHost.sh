@@ -1,6 +1,7 @@
 # guardedHost.sh FOLDER: runs the step of an SSH command with the scripts in FOLDER/ADDRESS (guardedHosts.ts).
 read -r _ _ address _ <<<"$SSH_CONNECTION"
 input=$(cat)
+[[ $SSH_ORIGINAL_COMMAND != *persistentvolumes* ]] || exec echo '{"apiVersion":"v1","items":[],"kind":"List"}'
 # A Command's delete begins with a filter for its stdin.
 [[ $SSH_ORIGINAL_COMMAND != tail* ]] || input=$(sh -c "${SSH_ORIGINAL_COMMAND%|*}" <<<"$input")
 [[ $SSH_ORIGINAL_COMMAND =~ kubeadm-ha/step\ ([^\']+) ]] || exit 0

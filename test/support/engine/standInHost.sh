@@ -24,6 +24,15 @@ report() {
   printf 'fact\tnodes\tlisted\n'
 }
 
+# Source: 'kubectl get persistentvolumes --output json' in a cluster without any
+no_volumes() {
+  cat >/dev/null
+  record
+  echo '{"apiVersion":"v1","items":[],"kind":"List"}'
+  [ ! -e "$folder/$address.fails" ]
+  exit
+}
+
 answer() { cat "$folder/$address" 2>/dev/null; }
 
 record() { echo "$address $SSH_ORIGINAL_COMMAND" >>"$folder/commands"; }
@@ -37,6 +46,7 @@ case $SSH_ORIGINAL_COMMAND in
   *)
     [ ! -e "$folder/instead" ] || exec sh "$folder/instead"
     case $SSH_ORIGINAL_COMMAND in
+      *persistentvolumes*) no_volumes ;;
       *read-pki) exec bash "${0%/*}/standInPki.sh" "$2" ;;
       */step\ prepare*) note_node ;;
       *) cat >/dev/null ;;
