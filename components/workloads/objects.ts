@@ -26,6 +26,7 @@ const objectFields = {
     ownerKind: ".metadata.ownerReferences[?(@.controller==true)].kind",
     ownerName: ".metadata.ownerReferences[?(@.controller==true)].name",
     templateHash: ".metadata.labels.pod-template-hash",
+    node: ".spec.nodeName",
     hostNetwork: ".spec.hostNetwork",
     hostPaths: ".spec.volumes[*].hostPath.path",
     claims: ".spec.volumes[*].persistentVolumeClaim.claimName",

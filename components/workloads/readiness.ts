@@ -27,35 +27,30 @@ export function parseRecord(text: string | undefined, rollout: string): DrainRec
     }
 }
 
-/** The workloads that a drain would take a ready pod from, other than the recorded ones. A Job serves nobody. */
-export function affectedWorkloads(podsOnNode: WorkloadObject[], recorded?: DrainRecord): Owner[] {
-    const owners = podsOnNode
-        .filter((pod) => isReady(pod) && !["", "DaemonSet", "Node", "Job"].includes(pod.ownerKind))
-        .map(ownerOf)
-        .filter((one) => !recorded?.workloads.map(titleOf).includes(titleOf(one)));
+/** The workloads of these pods that a drain evicts. A Job serves nobody. */
+export function workloadsOf(pods: WorkloadObject[]): Owner[] {
+    const owners = pods
+        .filter((pod) => isLive(pod) && !pod.deleted && !["", "DaemonSet", "Node", "Job"].includes(pod.ownerKind))
+        .map(ownerOf);
     return [...new Map(owners.map((one) => [titleOf(one), one])).values()];
 }
 
-export function readyPods(workload: Owner, objects: WorkloadObject[]): number {
-    return podsOf(workload, objects).filter(isReady).length;
-}
-
-/** Describes those of these workloads that should have several replicas, but have only one that is ready. */
-export function lastReplicas(workloads: Owner[], objects: WorkloadObject[]): string[] {
-    return workloads.flatMap((workload) => {
-        const replicas = Number(replicasOf(workload, objects));
-        return replicas > 1 && readyPods(workload, objects) === 1
-            ? `${titleOf(workload)} (1 of ${replicas} ready)`
-            : [];
-    });
-}
-
-/** One pod of each workload that has several ready ones, all on this node. */
-export function podsToMoveFirst({ workloads }: DrainRecord, podsOnNode: WorkloadObject[]): WorkloadObject[] {
-    return workloads.flatMap((workload) => {
-        const ready = podsOf(workload, podsOnNode).filter(isReady);
-        return ready.length >= Math.max(workload.ready, 2) ? ready.slice(-1) : [];
-    });
+/**
+ * The workloads that a drain would take a ready pod from, with their ready pods in the whole cluster.
+ * @param saved those of an interrupted run, whose pods may be gone by now
+ */
+export function affectedWorkloads(
+    podsOnNode: WorkloadObject[],
+    objects: WorkloadObject[],
+    saved: DrainRecord["workloads"] = [],
+): DrainRecord["workloads"] {
+    const present = workloadsOf(podsOnNode.filter(isReady)).map((one) => ({
+        ...one,
+        ready: podsOf(one, objects).filter(isReady).length,
+    }));
+    // Of two entries for one workload, the map keeps the later.
+    const all = [...saved, ...present].sort((one, other) => one.ready - other.ready);
+    return [...new Map(all.map((one) => [titleOf(one), one])).values()];
 }
 
 /** Finds them as `status` does (hosts/status/cluster.sh). */
@@ -80,14 +75,20 @@ export function shortfalls({ workloads }: DrainRecord, objects: WorkloadObject[]
     return workloads.flatMap((workload) => {
         const pods = podsOf(workload, objects);
         const wanted = Math.min(workload.ready, Number(replicasOf(workload, objects) ?? pods.length));
-        const unready = pods.filter((pod) => !isReady(pod));
-        const ready = pods.length - unready.length;
-        const description = `${titleOf(workload)} (${[`${ready} of ${wanted} ready`, ...new Set(unready.map(causeOf))].join(", ")})`;
-        const isUnschedulable =
-            unready.length > 0 && unready.every((pod) => pod.notScheduled === "Unschedulable" && !pod.nominatedNode);
-        const claims = unready.map((pod) => (pod.claims?.match(/\S+/g) ?? []).map((one) => `${pod.namespace}/${one}`));
-        return ready < wanted ? [{ description, isUnschedulable, claims }] : [];
+        return pods.filter(isReady).length < wanted ? [shortfallOf(workload, objects, wanted)] : [];
     });
+}
+
+export function shortfallOf(workload: Owner, objects: WorkloadObject[], wanted: number): Shortfall {
+    const pods = podsOf(workload, objects);
+    const unready = pods.filter((pod) => !isReady(pod));
+    const facts = [`${pods.length - unready.length} of ${wanted} ready`, ...new Set(unready.map(causeOf))];
+    return {
+        description: `${titleOf(workload)} (${facts.join(", ")})`,
+        isUnschedulable:
+            unready.length > 0 && unready.every((pod) => pod.notScheduled === "Unschedulable" && !pod.nominatedNode),
+        claims: unready.map((pod) => (pod.claims?.match(/\S+/g) ?? []).map((one) => `${pod.namespace}/${one}`)),
+    };
 }
 
 /**
@@ -121,14 +122,18 @@ export function causeOf({ notScheduled, initWaiting, waiting }: WorkloadObject):
     return (notScheduled || initWaiting || waiting || "starting").split(" ")[0];
 }
 
-function replicasOf(workload: Owner, objects: WorkloadObject[]): string | undefined {
+export function replicasOf(workload: Owner, objects: WorkloadObject[]): string | undefined {
     return objects.find((one) => titleOf(one) === titleOf(workload))?.replicas;
 }
 
-function podsOf(workload: Owner, objects: WorkloadObject[]): WorkloadObject[] {
+export function podsOf(workload: Owner, objects: WorkloadObject[], withTerminating = false): WorkloadObject[] {
     return objects
-        .filter(({ kind, deleted, phase }) => kind === "Pod" && !deleted && !["Failed", "Succeeded"].includes(phase))
+        .filter((pod) => isLive(pod) && (withTerminating || !pod.deleted))
         .filter((pod) => titleOf(ownerOf(pod)) === titleOf(workload));
+}
+
+function isLive({ kind, phase }: WorkloadObject): boolean {
+    return kind === "Pod" && !["Failed", "Succeeded"].includes(phase);
 }
 
 /** A Deployment calls its ReplicaSets NAME-HASH. */
@@ -138,6 +143,6 @@ function ownerOf({ namespace, ownerKind: kind, ownerName: name, templateHash }: 
         : { kind, namespace, name };
 }
 
-function titleOf({ kind, namespace, name }: Owner): string {
+export function titleOf({ kind, namespace, name }: Owner): string {
     return `${kind} ${namespace}/${name}`;
 }

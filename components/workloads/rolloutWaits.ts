@@ -1,13 +1,15 @@
-import type * as pulumi from "@pulumi/pulumi";
+import * as pulumi from "@pulumi/pulumi";
 import type { ProgramWork } from "../pulumi/programWork";
 import { afterWork } from "../pulumi/waiting";
+import { DrainTurns } from "./drainTurns";
 import type { NodeObject } from "./objects";
 import { type DrainRecord, parseRecord } from "./readiness";
 import type { ReturningWorkers } from "./returningWorkers";
 import type { Standby } from "./standby";
 import type { WorkloadWatch } from "./workloadWatch";
 
-type RolloutKind = "upgrade" | "containerd" | "maintenance";
+/** "drain" is for the nodes with `drained: true`. */
+type RolloutKind = "upgrade" | "containerd" | "maintenance" | "drain";
 
 interface DueRollout {
     /** The same in the run that continues it: "upgrade 1.37.2". */
@@ -16,21 +18,39 @@ interface DueRollout {
     nodes: string[];
     /** Whether there are any, or the last run has stopped before its last wait ended. */
     isActive: boolean;
+    /** Those of `nodes` that get their turn even if no API server answers: they run no pods, or that turn may bring it back. */
+    needNoApi: string[];
 }
 
 export type DueRollouts = Record<RolloutKind, DueRollout>;
 
+/** By node. */
+type Records = Map<string, DrainRecord>;
+
 type Resources = pulumi.Input<pulumi.Resource>[];
 
+/** Of a node whose workloads the run waits for after its step. */
+interface Turn {
+    record: DrainRecord;
+    end(): void;
+}
+
 /**
- * Holds a node's step back until the workloads of the node before it run again. The program waits, not a resource: so any master
- * will do, and the state does not grow with each node.
+ * Holds a node's step back until the workloads of the node before it run again, and while a node that shares a workload with it is
+ * out. The program waits, not a resource: so any master will do, and the state does not grow with each node.
  */
 export class RolloutWaits {
     /** By the step that ends a node's turn. */
     private readonly waits = new Map<unknown, Promise<void>>();
     private readonly groups = new Map<unknown, Resources>();
-    private readonly nodes: Partial<Record<RolloutKind, Promise<NodeObject[]>>> = {};
+    /** Those with a step in this run. */
+    private readonly hosts = new Set<string>();
+    /** Of the turns that earlier runs have not ended, until this run has taken them over. */
+    private readonly unfinished: Partial<Record<RolloutKind, Promise<Records>>> = {};
+    private readonly turns = new DrainTurns((node, others) => {
+        const words = `${node} waits until ${others.join(", ")} and the pods from there are back`;
+        void pulumi.log.info(words, this.cluster, undefined, true);
+    });
 
     constructor(
         private readonly work: ProgramWork,
@@ -38,9 +58,10 @@ export class RolloutWaits {
         readonly returning: ReturningWorkers,
         readonly standby: Standby,
         private readonly due: Promise<DueRollouts | undefined>,
+        private readonly cluster?: pulumi.Resource,
     ) {}
 
-    /** @param register gets `after` for its `dependsOn`, and returns the step after which the node takes pods again */
+    /** @param register gets `after` for its `dependsOn`, and returns the step that ends the node's turn */
     around<Step extends pulumi.Resource>(
         kind: RolloutKind,
         host: string,
@@ -50,15 +71,13 @@ export class RolloutWaits {
         if (!this.work.mayConnect) {
             return register(after);
         }
-        const recorded = this.work.start(this.begin(kind, host, after));
-        const step = register(afterWork(recorded, after));
-        const wait = recorded.then(async (record) => {
-            if ((record || this.standby.has(host)) && (await this.work.mayFollow([step]))) {
-                await (record && this.watch.afterReturn(host, record));
-                await this.standby.remove(host);
-            }
-        });
-        this.waits.set(step, this.work.start(wait));
+        this.hosts.add(host);
+        const begun = this.work.start(this.begin(kind, host, after));
+        const step = register(afterWork(begun, after));
+        const wait = this.work.start(begun.then((turn) => this.end(kind, host, step, turn)));
+        // The error would reach only the steps that follow this one.
+        wait.catch((error) => this.turns.stop(error));
+        this.waits.set(step, wait);
         return step;
     }
 
@@ -77,26 +96,74 @@ export class RolloutWaits {
         await Promise.all(steps.map((step) => this.waits.get(step)));
     }
 
-    private async begin(kind: RolloutKind, host: string, earlier: Resources): Promise<DrainRecord | undefined> {
+    private async begin(kind: RolloutKind, host: string, earlier: Resources): Promise<Turn | undefined> {
         const after = (await Promise.all(earlier)).flatMap((one) => this.groups.get(one) ?? [one]);
         await this.after(after);
         const rollout = (await this.due)?.[kind];
         if (!rollout?.isActive || !(await this.work.mayFollow(after))) {
             return undefined;
         }
-        if (rollout.nodes.includes(host)) {
-            await this.returning.beforeDrain(host, kind === "upgrade");
-            await this.standby.add(host);
+        if (!rollout.nodes.includes(host)) {
+            // An earlier run may have stopped after this node's turn. Its step drains nothing, so it needs no answer.
+            this.unfinished[kind] ??= this.listUnfinished(rollout.name);
+            const records = await this.unfinished[kind].catch(() => undefined);
+            const record = records?.get(host);
+            return record && { record, end: () => records?.delete(host) };
         }
-        this.nodes[kind] ??= this.watch.nodes();
-        const node = (await this.nodes[kind]).find(({ name }) => name === host);
-        if (!node || !rollout.nodes.includes(host)) {
-            return parseRecord(node?.record, rollout.name); // an earlier run may have stopped after this node's turn
+        await this.returning.beforeDrain(host, kind === "upgrade");
+        const list = (): Promise<Records> => this.listUnfinished(rollout.name);
+        this.unfinished[kind] = this.unfinished[kind]?.catch(list) ?? list();
+        const answers = Promise.all([this.unfinished[kind], this.watch.nodes(host)]);
+        const [unfinished, nodes] =
+            (await (rollout.needNoApi.includes(host) ? answers.catch(() => {}) : answers)) ?? [];
+        const turn = unfinished && nodes?.[0] ? await this.takeTurn(nodes[0], rollout.name, unfinished) : undefined;
+        if (kind !== "drain") {
+            await this.standby.add(host); // the load balancers know of `drained: true` from their configuration
         }
-        const record = await this.watch.record(node, rollout.name);
-        if (record) {
-            await this.watch.beforeDrain(host, record);
+        return turn;
+    }
+
+    private async listUnfinished(rollout: string): Promise<Records> {
+        const nodes = (await this.watch.nodes()).filter(({ name }) => this.hosts.has(name));
+        return new Map(
+            nodes.flatMap(({ name, record: text }) => {
+                const record = parseRecord(text, rollout);
+                return record ? [[name, record]] : [];
+            }),
+        );
+    }
+
+    /** Waits until the node may be drained. */
+    private async takeTurn(node: NodeObject, rollout: string, unfinished: Records): Promise<Turn> {
+        const { watch } = this;
+        const { name: host } = node;
+        if (!unfinished.has(host)) {
+            await watch.untilReturned(unfinished);
         }
-        return record;
+        for (;;) {
+            const turn = await this.turns.begin(() => watch.inspect(node, rollout));
+            unfinished.delete(host);
+            await watch.save(turn);
+            if (!turn.footprint.hasLastReplicas) {
+                // An interrupted move has left this cordon. The step would take it for the user's, and keep it.
+                await (turn.node.ownCordon && watch.uncordon([host]));
+                return turn;
+            }
+            await watch.moveLastReplicas(turn).finally(() => watch.uncordon([host]));
+            turn.end();
+        }
+    }
+
+    private async end(kind: RolloutKind, host: string, step: pulumi.Resource, turn?: Turn): Promise<void> {
+        if (!turn && !this.standby.has(host)) {
+            return;
+        }
+        if (!(await this.work.mayFollow([step]))) {
+            const words = `The step of ${host} has failed, so the nodes that wait for it are not drained. Fix that, then run 'pulumi up' again.`;
+            return this.turns.fail(host, new pulumi.RunError(words));
+        }
+        await (turn && this.watch.afterTurn(host, turn.record, kind === "drain"));
+        await this.standby.remove(host);
+        turn?.end();
     }
 }

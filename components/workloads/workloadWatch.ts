@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { DrainConfig } from "../../config/schema/cluster";
 import { waitFor } from "../pulumi/waiting";
 import type { AnyMaster } from "../ssh/anyMaster";
+import { type Footprint, footprintOf, isGivenUp, type LastReplicas, lastReplicas, type Removal } from "./drainRules";
 import {
     cordonAnnotation,
     evict,
@@ -17,25 +18,24 @@ import {
 import {
     affectedWorkloads,
     type DrainRecord,
-    lastReplicas,
     missingAgents,
     parseRecord,
-    podsToMoveFirst,
     readyAgents,
-    readyPods,
     type Shortfall,
     shortfalls,
+    titleOf,
+    workloadsOf,
 } from "./readiness";
 
 /** In seconds. The scheduler tries a pod again within ten. */
 const limits = { workloads: 300, leastForAgent: 60, steadyAgent: 3, scheduling: 15 };
 
-/** A run in which nodes leave. */
-export interface Removal {
-    /** Whether other nodes have joined for them. */
-    isReplacement: boolean;
-    /** Claims of the local volumes that the user gives up with the nodes, so no node can run their pods: NAMESPACE/NAME. */
-    lostClaims: string[];
+/** A node before its drain. */
+export interface Inspection {
+    node: NodeObject;
+    /** Not saved yet. */
+    record: DrainRecord;
+    footprint: Footprint;
 }
 
 /** Records what runs on a node before its drain, and waits until that runs again. */
@@ -45,60 +45,83 @@ export class WorkloadWatch {
     /** @param cluster gets the messages */
     constructor(
         private readonly master: AnyMaster,
-        private readonly drain: DrainConfig,
+        drain: DrainConfig,
         private readonly cluster?: pulumi.Resource,
     ) {
         this.seconds = drain.workloadTimeoutSeconds ?? limits.workloads;
     }
 
-    /** Returns none if no master answers, and the run may go on. */
-    async nodes(removal?: Removal): Promise<NodeObject[]> {
-        return (await this.ask("The Nodes cannot be listed", removal, () => listNodes(this.master))) ?? [];
+    /** @param name default: all Nodes */
+    nodes(name?: string): Promise<NodeObject[]> {
+        return ask("The Nodes cannot be listed", () => listNodes(this.master, name));
+    }
+
+    /** The workloads with a pod on this node. */
+    async workloadsOn(name: string): Promise<string[]> {
+        const pods = await ask(`The pods of ${name} cannot be listed`, () => listPodsOn(this.master, name));
+        return workloadsOf(pods).map(titleOf);
     }
 
     /** Adds to the record of an interrupted run, whose pods may be gone by now. */
-    record(node: NodeObject, rollout: string, removal?: Removal): Promise<DrainRecord | undefined> {
-        const { name, record: text } = node;
-        return this.ask(`The workloads of ${name} cannot be recorded`, removal, async () => {
-            const saved = parseRecord(text, rollout);
+    inspect(listed: NodeObject, rollout: string): Promise<Inspection> {
+        const { name } = listed;
+        return ask(`The workloads of ${name} cannot be listed`, async () => {
             const pods = await listPodsOn(this.master, name);
             // The node may have rebooted since it was listed, and its boot must not be older than these containers.
-            const [{ bootId } = node] = await listNodes(this.master, name);
-            const affected = affectedWorkloads(pods, saved);
-            const objects = await listNamespacesOf(this.master, affected);
-            const workloads = [
-                ...(saved?.workloads ?? []),
-                ...affected.map((one) => ({ ...one, ready: readyPods(one, objects) })),
-            ];
-            for (const description of lastReplicas(affected, objects)) {
-                pulumi.log.warn(`The drain of ${name} evicts the last ready replica of ${description}`, this.cluster);
-            }
-            const record = { rollout, bootId, agents: readyAgents(pods), ...saved, workloads };
-            await setRecord(this.master, [name], JSON.stringify(record));
-            return record;
+            const [node = listed] = await listNodes(this.master, name);
+            const saved = parseRecord(node.record, rollout);
+            const objects = await listNamespacesOf(this.master, workloadsOf(pods));
+            const workloads = affectedWorkloads(pods, objects, saved?.workloads);
+            const record = { rollout, bootId: node.bootId, agents: readyAgents(pods), ...saved, workloads };
+            const footprint = footprintOf(name, record, objects);
+            // The cluster's only node could never be upgraded otherwise, because it has both replicas of CoreDNS.
+            footprint.hasLastReplicas &&= (await listNodes(this.master)).length > 1;
+            return { node, record, footprint };
         });
     }
 
+    save({ node: { name }, record }: Inspection): Promise<void> {
+        return ask(`The workloads of ${name} cannot be recorded`, () =>
+            setRecord(this.master, [name], JSON.stringify(record)),
+        );
+    }
+
     /**
-     * A drain evicts all pods at once. So if a workload has all its replicas on this node, as after the drain of the only other
-     * one, this moves one away first.
-     * @param removal if the node leaves. Otherwise it is uncordoned afterwards
+     * A drain evicts all pods at once. So this waits until each workload with several replicas has a ready one on another node. If
+     * all are on this node, as after the drain of the only other one, it cordons the node and moves one away.
      * @throws RunError if the run must stop
      */
-    async beforeDrain(name: string, record: DrainRecord, removal?: Removal): Promise<void> {
-        if (!record.workloads.some(({ ready }) => ready > 1)) {
-            return;
-        }
-        const hasBegun = await this.ask(`No replica can be moved off ${name}`, removal, async () => {
-            const [[node], pods] = await Promise.all([listNodes(this.master, name), listPodsOn(this.master, name)]);
-            const first = podsToMoveFirst(record, pods);
-            await setCordon(this.master, first.length > 0 && !node.unschedulable ? [name] : [], true);
-            // If a disruption budget refuses, it guards the workload during the drain, too.
-            await Promise.allSettled(first.map((pod) => evict(this.master, pod)));
-            return first.length > 0 || node.ownCordon; // an interrupted run may have evicted one
-        });
-        if (hasBegun) {
-            await this.untilMoved(name, record, removal).finally(() => !removal && this.uncordon([name]));
+    async moveLastReplicas({ node, record }: Inspection, removal?: Removal): Promise<void> {
+        const { name } = node;
+        const evicted = new Set<string>();
+        let isCordoned = Boolean(node.unschedulable);
+        const move = async (workload: LastReplicas): Promise<Shortfall> => {
+            const { title, spare, description } = workload;
+            if (!spare || evicted.has(title)) {
+                return workload;
+            }
+            await setCordon(this.master, isCordoned ? [] : [name], true);
+            isCordoned = true;
+            try {
+                await evict(this.master, spare);
+                evicted.add(title);
+                return workload;
+            } catch (error) {
+                return {
+                    ...workload,
+                    description: `${description}, whose eviction fails (${(error as Error).message})`,
+                };
+            }
+        };
+        const findLast = async (): Promise<Shortfall[]> =>
+            Promise.all(lastReplicas(name, record, await listNamespacesOf(this.master, record.workloads)).map(move));
+        const missing = await this.waitForPods(name, findLast, Boolean(removal), removal);
+        if (missing.length > 0) {
+            throw new pulumi.RunError(
+                `${name} is not drained, because it has the last ready replica of a workload: the run has waited ${this.seconds} s in vain for another node to run ${missing.join("; ")}. ` +
+                    "Repair its other pods, add or uncordon a node that they fit on, or raise drain.workloadTimeoutSeconds. " +
+                    "To accept its outage, scale it to one replica. Then run 'pulumi up' again.",
+            );
         }
     }
 
@@ -146,67 +169,95 @@ export class WorkloadWatch {
         );
     }
 
-    /** For a node that takes pods again. @throws RunError if the run must stop */
-    async afterReturn(node: string, record: DrainRecord): Promise<void> {
-        await this.waitForAgents(node, record);
-        await this.waitForWorkloads(node, record, Number.POSITIVE_INFINITY);
+    /**
+     * @param staysCordoned then pods that find no other node are not waited for
+     * @throws RunError if the run must stop
+     */
+    async afterTurn(node: string, record: DrainRecord, staysCordoned = false): Promise<void> {
+        if (!staysCordoned) {
+            await this.waitForAgents(node, record);
+        }
+        await this.waitForWorkloads(node, () => this.shortfallsOf(record), staysCordoned);
         // A record that stays only makes the same rollout look again.
         await setRecord(this.master, [node], null).catch(() => {});
     }
 
-    /** For a node that is cordoned. @throws RunError if the run must stop */
-    untilMoved(node: string, record: DrainRecord, removal?: Removal): Promise<void> {
-        const schedulingEnd = Date.now() + Math.min(limits.scheduling, this.seconds - 1) * 1000;
-        return this.waitForWorkloads(node, record, schedulingEnd, removal);
+    /** For a node that leaves. @throws RunError if the run must stop */
+    untilMoved({ node, record }: Inspection, removal: Removal): Promise<void> {
+        return this.waitForWorkloads(node.name, () => this.shortfallsOf(record), true, removal);
     }
 
-    /** @param schedulingEnd afterwards, it does not wait for pods that find no node */
+    /**
+     * Waits for what earlier runs have evicted.
+     * @param records by node. The wait for one ends when it is deleted from the map
+     * @throws RunError if the run must stop
+     */
+    async untilReturned(records: Map<string, DrainRecord>): Promise<void> {
+        for (const [node, record] of records) {
+            await this.waitForWorkloads(node, async () => (records.has(node) ? this.shortfallsOf(record) : []), false);
+        }
+    }
+
+    private async shortfallsOf(record: DrainRecord): Promise<Shortfall[]> {
+        return shortfalls(record, await listNamespacesOf(this.master, record.workloads));
+    }
+
     private async waitForWorkloads(
         node: string,
-        record: DrainRecord,
-        schedulingEnd: number,
+        find: () => Promise<Shortfall[]>,
+        staysOut: boolean,
         removal?: Removal,
     ): Promise<void> {
+        const missing = await this.waitForPods(node, find, staysOut, removal);
+        if (missing.length > 0) {
+            throw new pulumi.RunError(
+                `After evicting pods from ${node}, the run has waited ${this.seconds} s in vain for ${missing.join("; ")}. No further node is drained. ` +
+                    "Repair the workload, scale it down, or raise drain.workloadTimeoutSeconds. Then run 'pulumi up' again. " +
+                    `To go on with fewer ready replicas, first run 'kubectl annotate node ${node} ${recordAnnotation}-'.`,
+            );
+        }
+    }
+
+    /**
+     * Returns what is still missing when the time is over.
+     * @param staysOut then the scheduler's word is final, and pods that find no node are not waited for
+     * @throws RunError if such pods stop a removal
+     */
+    private async waitForPods(
+        node: string,
+        find: () => Promise<Shortfall[]>,
+        staysOut: boolean,
+        removal?: Removal,
+    ): Promise<string[]> {
+        const schedulingEnd = Date.now() + Math.min(limits.scheduling, this.seconds - 1) * 1000;
         let unschedulable: Shortfall[] = [];
+        let stopping: Shortfall[] = [];
         const findMissing = async (): Promise<string[]> => {
-            const all = shortfalls(record, await listNamespacesOf(this.master, record.workloads));
-            unschedulable = all.filter((one) => one.isUnschedulable && Date.now() >= schedulingEnd);
+            const all = await find();
+            unschedulable = all.filter((one) => one.isUnschedulable && staysOut && Date.now() >= schedulingEnd);
+            stopping = unschedulable.filter((one) => removal && !isGivenUp(one, node, removal));
             // Otherwise the wait for a slow workload would keep these down, although the run is going to stop.
-            return this.mustFit(unschedulable, removal).length > 0
+            return stopping.length > 0
                 ? []
                 : all.filter((one) => !unschedulable.includes(one)).map((one) => one.description);
         };
         const missing = await waitFor(findMissing, this.seconds, this.cluster);
         const withoutNode = (workloads: Shortfall[]): string =>
             `Without ${node}, no node can run ${workloads.map((one) => one.description).join("; ")}`;
-        const stopping = this.mustFit(unschedulable, removal);
         if (stopping.length > 0) {
+            const hasClaims = stopping.some(({ claims }) => claims.flat().length > 0);
             throw new pulumi.RunError(
                 `${withoutNode(stopping)}. 'kubectl get events --all-namespaces --field-selector reason=FailedScheduling' says why. ` +
                     "Give the nodes that stay the room, labels or tolerations that it needs, or scale it down. " +
-                    (stopping.some(({ claims }) => claims.flat().length > 0)
-                        ? `If it has a local volume, move the data and delete the claim, or give it up with allowLossOf: [${node}]. `
-                        : "") +
+                    (hasClaims ? "If it has a local volume, move the data and delete the claim. " : "") +
+                    (hasClaims || !removal?.isReplacement ? `To give it up, add ${node} to allowLossOf. ` : "") +
                     "Then run 'pulumi up' again.",
             );
         }
         if (unschedulable.length > 0) {
             pulumi.log.warn(withoutNode(unschedulable), this.cluster);
         }
-        if (missing.length > 0) {
-            this.warnOrFail(
-                `After evicting pods from ${node}, the run has waited ${this.seconds} s in vain for ${missing.join("; ")}`,
-            );
-        }
-    }
-
-    /** The workloads without a node that stop a removal. */
-    private mustFit(unschedulable: Shortfall[], removal?: Removal): Shortfall[] {
-        if (!removal || !(removal.isReplacement || this.drain.onWorkloadTimeout === "fail")) {
-            return [];
-        }
-        const isGivenUp = (ofPod: string[]): boolean => ofPod.some((claim) => removal.lostClaims.includes(claim));
-        return unschedulable.filter(({ claims }) => !claims.every(isGivenUp));
+        return missing;
     }
 
     private async waitForAgents(node: string, record: DrainRecord): Promise<void> {
@@ -229,37 +280,17 @@ export class WorkloadWatch {
             );
         }
     }
+}
 
-    /** Tries twice, because an API server may have just restarted. */
-    private ask<Answer>(
-        failure: string,
-        removal: Removal | undefined,
-        query: () => Promise<Answer>,
-    ): Promise<Answer | undefined> {
-        return query()
-            .catch(query)
-            .catch(({ message }: Error) => {
-                const problem = `${failure} before the drain (${message})`;
-                if (removal?.isReplacement) {
-                    throw new pulumi.RunError(
-                        `${problem}, so it is not known whether all pods fit on the new nodes. Fix that, then run 'pulumi up' again.`,
-                    );
-                }
-                return this.warnOrFail(problem);
-            });
-    }
-
-    private warnOrFail(problem: string): undefined {
-        if (this.drain.onWorkloadTimeout === "fail") {
+/** Tries twice, because an API server may have just restarted. @throws RunError if no master answers */
+function ask<Answer>(failure: string, query: () => Promise<Answer>): Promise<Answer> {
+    return query()
+        .catch(query)
+        .catch(({ message }: Error) => {
             throw new pulumi.RunError(
-                `${problem}. No further node is drained. Fix that, or set drain.onWorkloadTimeout: warn. Then run 'pulumi up' again.`,
+                `${failure} (${message}), so it is not known what a drain would take down. Fix that, then run 'pulumi up' again.`,
             );
-        }
-        pulumi.log.warn(
-            `${problem}. It goes on. To stop in this case, set drain.onWorkloadTimeout: fail`,
-            this.cluster,
-        );
-    }
+        });
 }
 
 function namesOf(nodes: { name: string }[]): string[] {

@@ -23,12 +23,10 @@ export const drain = z.strictObject({
         .optional()
         .meta({ examples: [900] })
         .describe(
-            "Seconds to wait, before the next node is drained, until the evicted workloads are as ready as before. Default: 300.",
+            "Seconds in which the workloads that a drain has evicted must be as ready as before. Otherwise the run stops. Default: 300.",
         ),
     onWorkloadTimeout: z
         .enum(["warn", "fail"])
         .optional()
-        .describe(
-            "Action if the evicted workloads are not ready in time: `warn` continues, `fail` stops the run. Default: `warn`.",
-        ),
+        .describe("Has no effect: a workload that does not return always stops the run."),
 });

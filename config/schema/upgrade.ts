@@ -8,7 +8,7 @@ export const upgrade = z.strictObject({
         .min(1)
         .optional()
         .describe(
-            "Number of workers that are upgraded or removed at the same time. Default: a tenth of them, at least one. For masters, it is always one.",
+            "Most workers that are upgraded or removed at the same time. Those that share a workload are never drained together. Default: a tenth of them, at least one. For masters, it is always one.",
         ),
     before: z
         .string()

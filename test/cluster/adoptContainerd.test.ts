@@ -14,7 +14,7 @@ const runtimes =
 const workload = deployment("web", {
     replicas: 2,
     container: { name: "server", imagePullPolicy: "Never", command: ["sh", "-c", "sleep 100000"] },
-    pod: { terminationGracePeriodSeconds: 1 },
+    pod: { terminationGracePeriodSeconds: 1, tolerations: [{ key: "node-role.kubernetes.io/control-plane" }] },
 });
 
 describePart("adopting a cluster with containerd 1.7", { hosts: ["m1", "m2", "m3", "w1"], creates: true }, () => {

@@ -85,7 +85,7 @@ describePart("applications", { version: from, application: true }, () => {
 
     it("can stop a removal, which then leaves no node cordoned", () => {
         const node = cluster.kubectl("get", "pods", "-l=app=slow", "-o=jsonpath={.items[0].spec.nodeName}");
-        const drain = { workloadTimeoutSeconds: 1, onWorkloadTimeout: "fail" } as const;
+        const drain = { workloadTimeoutSeconds: 1 };
         cluster.upFails(
             { ...cluster.hostsWith({ [node]: null }), drain },
             /No node has left.*in vain for .*default\/slow/,
@@ -116,7 +116,7 @@ describePart("applications", { version: from, application: true }, () => {
         };
         const available = await watchingAvailable(cluster, () => cluster.application.serves(up, client), "slow");
         assert.equal(Math.min(...available), 1, `${available}\n${output}`);
-        assert.doesNotMatch(output, /in vain|It goes on/);
+        assert.doesNotMatch(output, /in vain/);
         return output;
     }
 });

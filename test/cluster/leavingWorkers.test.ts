@@ -3,14 +3,13 @@ import { deployment } from "../support/lab/deployment";
 import { placeFiles, podmanNetwork } from "../support/lab/foreignFiles";
 import { cluster, describePart } from "../support/lab/parts";
 
-const sleepers = deployment("guarded", {
-    replicas: 2,
+const sleeper = deployment("guarded", {
     container: { name: "sleeper", imagePullPolicy: "Never", command: ["sleep", "infinity"] },
     pod: { nodeSelector: { "kubernetes.io/hostname": "w1" }, terminationGracePeriodSeconds: 1 },
 });
 
-/** Two pods of a Deployment on w1. Their PodDisruptionBudget allows no eviction. */
-const guarded = `${sleepers}
+/** The pod of a Deployment on w1. Its PodDisruptionBudget allows no eviction. */
+const guarded = `${sleeper}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -29,7 +28,7 @@ describePart("removing workers", { hosts: ["m1", "w1"] }, () => {
         cluster.change(cluster.hostsWith({ w1: { drained: true } }));
         cluster.upFails(
             { drain },
-            /drain of w1 has failed after \d\d s; these pods stay: default\/guarded-\S+ \(not evicted\), default\/guarded-/,
+            /drain of w1 has failed after \d\d s; these pods stay: default\/guarded-\S+ \(not evicted\)/,
         );
         cluster.up({ drain: { ...drain, onTimeout: "delete" } });
         assert.equal(cordoned(), "true");

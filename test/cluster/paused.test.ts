@@ -30,7 +30,7 @@ describePart("paused workers", { version: from, hosts: ["m1", "w1", "w2"], appli
             const output = cluster.upWithHosts({ w1: { paused: true } }, { ...change(), ...withPool(true) });
             assert.match(output, new RegExp(`Each of w1, w2 is paused, and lacks Kubernetes ${to}, one setting`));
             assert.match(output, /masters 0 of 1, workers 0 of 1, 2 paused/);
-            assert.doesNotMatch(output, /drain of w3 evicts the last .*\/coredns|warning: CoreDNS/);
+            assert.doesNotMatch(output, /warning: CoreDNS/);
         }, "w2");
         assert.equal(await cluster.logins(["w2"]), logins + 1);
         assert.deepEqual(cluster.nodesWith(to), ["m1", "w3"]);

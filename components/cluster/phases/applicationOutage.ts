@@ -16,7 +16,7 @@ export function applicationOutages(
     return mastersForPods(plan).flatMap(({ name }) =>
         (upgrade.nodes.includes(name) && isAlone(name, open.filter(serving))) ||
         (maintenance.nodes.includes(name) && isAlone(name, open))
-            ? `${name} is the only node for pods during its turn, so applications are down from its drain until it is back. A PodDisruptionBudget that allows no outage stops the run, unless you set drain.onTimeout: delete`
+            ? `${name} is the only node for pods during its turn, so applications are down from its drain until it is back. If the cluster has other nodes, a workload with several replicas stops the run. So does a PodDisruptionBudget that allows no outage, unless you set drain.onTimeout: delete`
             : [],
     );
 }

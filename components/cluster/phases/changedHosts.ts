@@ -52,14 +52,14 @@ function withDeletes(run: Run, { previous }: CheckedState): ChangedHost[] {
 }
 
 /**
- * The hosts that join, restart or are drained in this run, and the lost ones that it removes: the user may take that back. Other
+ * The hosts that join, restart or are drained by a rollout in this run, and the lost ones that it removes: the user may take that back. Other
  * steps, such as those that bring new scripts, leave a host as well or as ill as it was.
  */
 export function hostsThatMustWork(
     { plan }: Run,
     { previous, machines }: CheckedState,
     changed: ChangedHost[],
-    rollouts: DueRollouts,
+    { upgrade, containerd, maintenance }: DueRollouts,
 ): string[] {
     const due = changed.flatMap((host) => host.steps);
     const isNew = ({ step, formerUpdate }: DueStep): boolean =>
@@ -72,7 +72,7 @@ export function hostsThatMustWork(
             .map(({ host }) => host),
         ...[...rebuilt, ...removed].map(({ name }) => name),
         ...addedNodes(plan, previous),
-        ...Object.values(rollouts).flatMap(({ nodes }) => nodes),
+        ...[upgrade, containerd, maintenance].flatMap(({ nodes }) => nodes),
     ];
 }
 

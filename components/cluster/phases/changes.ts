@@ -44,7 +44,7 @@ export function recordChanges(run: Run): Changes {
     const workers = run.work.start(recorded.then((changes) => changes.workers));
     const returning = new ReturningWorkers(run.work, run.anyMaster, workers, run.cluster);
     const standby = new Standby(run.plan, run.inputs.access, (script) => run.scriptCommand(script), run.cluster);
-    return { waits: new RolloutWaits(run.work, watch, returning, standby, due), recorded };
+    return { waits: new RolloutWaits(run.work, watch, returning, standby, due, run.cluster), recorded };
 }
 
 async function findAndRecord(run: Run, checked: CheckedState): Promise<RecordedChanges> {

@@ -30,20 +30,27 @@ describe("the standby of nodes in a rollout", () => {
         const work = {
             mayConnect: true,
             start: (promise) => promise,
-            mayFollow: async (steps) => steps.every(({ name }) => name !== failing),
+            mayFollow: async (steps) => (await Promise.all(steps.map(({ ended }) => ended))).every(Boolean),
         };
         const watch = {
-            nodes: async () => nodes.map((name) => ({ name })),
-            record: async () => ({}),
-            beforeDrain: async (name) => events.push(`${name} is drained`),
-            afterReturn: async (name) => events.push(`${name} is back`),
+            nodes: async (name) => [{ name }],
+            untilReturned: async () => {},
+            inspect: async (node) => ({ node, footprint: { node: node.name } }),
+            save: async () => {},
+            afterTurn: async (name) => events.push(`${name} is back`),
         };
-        const due = Promise.resolve({ upgrade: { name: "upgrade", nodes, isActive: true } });
+        const due = Promise.resolve({ upgrade: { name: "upgrade", nodes, isActive: true, needNoApi: [] } });
         const returning = { beforeDrain: async () => {} };
         const waits = new RolloutWaits(work as never, watch as never, returning as never, standby, due as never);
         let after = [];
         for (const name of nodes) {
-            after = [waits.around("upgrade", name, after, () => ({ name }) as never)];
+            const register = (dependsOn) => {
+                const ended = dependsOn
+                    .then((earlier) => work.mayFollow(earlier))
+                    .then((mayRun) => mayRun && events.push(`${name} is drained`) && name !== failing);
+                return { ended } as never;
+            };
+            after = [waits.around("upgrade", name, after, register)];
         }
         await waits.finished();
     }

@@ -2,13 +2,7 @@ import { strict as assert } from "node:assert";
 import { mock } from "node:test";
 import { dueRollouts } from "../../../components/cluster/phases/dueRollouts";
 import { AnyMaster } from "../../../components/ssh/anyMaster";
-import {
-    lastReplicas,
-    missingAgents,
-    parseRecord,
-    podsToMoveFirst,
-    shortfalls,
-} from "../../../components/workloads/readiness";
+import { missingAgents, parseRecord, shortfalls } from "../../../components/workloads/readiness";
 import { WorkloadWatch } from "../../../components/workloads/workloadWatch";
 import { planCluster } from "../../../config/clusterPlan";
 import { smallCluster } from "../../support/configs/examples";
@@ -44,11 +38,9 @@ const record = {
 
 /** @param lists by the first kind in a query; "pods," for a namespace */
 const masterWith = (lists) => ({ list: async (what) => lists[/^\w+,?/.exec(what)[0]], patchNodes: async () => {} });
-const watchOf = (lists, onWorkloadTimeout = "fail") =>
-    new WorkloadWatch(masterWith({ nodes: [{ bootId: "first" }], ...lists }), {
-        workloadTimeoutSeconds: 0,
-        onWorkloadTimeout,
-    });
+const watchOf = (lists) =>
+    new WorkloadWatch(masterWith({ nodes: [{ bootId: "first" }], ...lists }), { workloadTimeoutSeconds: 0 });
+const recordOn = async (lists) => (await watchOf(lists).inspect({ name: "w1", bootId: "first" }, "upgrade")).record;
 
 describe("the wait for workloads", () => {
     it("records what has a ready pod on the node, and keeps the record of an interrupted run", async () => {
@@ -57,19 +49,16 @@ describe("the wait for workloads", () => {
             pod({ ownerName: "broken-x", ready: "False" }),
             agent({ ownerName: "logs", hostPaths: "" }),
         ];
-        const watch = watchOf({ pods: [pod(), agent(), ...others], "pods,": [pod(), pod(), pending] });
-        assert.deepEqual(await watch.record({ name: "w1", bootId: "first" }, "upgrade"), record);
-        assert.deepEqual(
-            await watchOf({ pods: [] }).record({ name: "w1", record: JSON.stringify(record) }, "upgrade"),
-            record,
-        );
-        const empty = JSON.stringify({ ...record, workloads: [] });
-        assert.deepEqual(await watch.record({ name: "w1", record: empty }, "upgrade"), record);
+        const lists = { pods: [pod(), agent(), ...others], "pods,": [pod(), pod(), pending] };
+        const saved = (one) => ({ nodes: [{ record: JSON.stringify(one) }] });
+        assert.deepEqual(await recordOn(lists), record);
+        assert.deepEqual(await recordOn({ pods: [], ...saved(record) }), record);
+        assert.deepEqual(await recordOn({ ...lists, "pods,": [pod(), pending], ...saved(record) }), record);
+        assert.deepEqual(await recordOn({ ...lists, ...saved({ ...record, workloads: [] }) }), record);
     });
 
     it("records the present boot of a node that has rebooted since the rollout began", async () => {
-        const watch = watchOf({ nodes: [{ bootId: "second" }], pods: [agent()] });
-        const recorded = await watch.record({ name: "w1", bootId: "first" }, "upgrade");
+        const recorded = await recordOn({ nodes: [{ bootId: "second" }], pods: [agent()] });
         assert.deepEqual(
             missingAgents(recorded, "second", [agent()], () => true),
             [],
@@ -91,66 +80,36 @@ describe("the wait for workloads", () => {
         assert.deepEqual([missing(deployment("1"), pod()), missing()], ["", ""]);
     });
 
-    it("moves one replica first only if all are on the node", () => {
-        assert.deepEqual(
-            [
-                [pod(), pod()],
-                [pod(), pending],
-            ].map((pods) => podsToMoveFirst(record, pods).length),
-            [1, 0],
-        );
-    });
-
-    it("knows when a drain takes the last ready one of several replicas", () => {
-        const last = (...objects) => lastReplicas(record.workloads, objects).join();
-        assert.equal(last(deployment("2"), pod(), pending), "Deployment a/web (1 of 2 ready)");
-        assert.deepEqual([last(deployment("2"), pod(), pod()), last(deployment("1"), pod())], ["", ""]);
-    });
-
-    it("can stop for a pod that finds no node, but not while its node is cordoned for a rollout", async () => {
+    it("stops for a pod that finds no node, unless its node is to stay cordoned", async () => {
         const watch = watchOf({ nodes: [{ bootId: "first" }], pods: [agent()], "pods,": [pod(), pending] });
+        await assert.rejects(watch.afterTurn("w1", record), /a\/web \(1 of 2 ready, Unschedulable\). No further node/);
+        await watch.afterTurn("w1", record, true);
+    });
+
+    it("stops a removal for a pod that finds no node, unless the user gives it up", async () => {
+        const remove = (allowLossOf) =>
+            watchOf({ "pods,": [pod(), pending] }).untilMoved(
+                { node: { name: "w1" }, record },
+                { allowLossOf, lostClaims: [] },
+            );
         await assert.rejects(
-            watch.afterReturn("w1", record),
-            /a\/web \(1 of 2 ready, Unschedulable\). No further node/,
+            remove(["w2"]),
+            /Without w1, no node can run Deployment a\/web \(1 of 2 ready, Unschedulable\).*add w1 to allowLossOf/,
         );
-        await watch.untilMoved("w1", record);
+        await remove(["w1"]);
     });
 
-    it("stops a removal for a pod that finds no node, if it is a replacement or the user has asked for it", async () => {
-        const remove = (onTimeout, isReplacement) =>
-            watchOf({ "pods,": [pod(), pending] }, onTimeout).untilMoved("w1", record, {
-                isReplacement,
-                lostClaims: [],
-            });
-        const refusal = /Without w1, no node can run Deployment a\/web \(1 of 2 ready, Unschedulable\)/;
-        await assert.rejects(remove("warn", true), refusal);
-        await assert.rejects(remove("fail", false), refusal);
-        await remove("warn", false);
-    });
-
-    it("lets a replacement go on only for the pods whose local volumes the user gives up", async () => {
-        const replace = (...claims) =>
-            watchOf({ "pods,": claims.map((one) => ({ ...pending, claims: one })) }).untilMoved("w1", record, {
-                isReplacement: true,
-                lostClaims: ["a/data-0", "b/data-1"],
-            });
-        await replace("logs data-0");
-        await assert.rejects(replace("data-0", "data-1"), /no node can run/);
-    });
-
-    it("stops a replacement, but no other removal, if no master tells what runs", async () => {
+    it("stops if no master tells what runs", async () => {
         const watch = new WorkloadWatch({ list: () => Promise.reject(new Error("down")) }, {});
-        const replacement = { isReplacement: true, lostClaims: [] };
-        await assert.rejects(watch.nodes(replacement), /Nodes cannot be listed .*down.*whether all pods fit/);
-        await assert.rejects(watch.record({ name: "w1" }, "removal", replacement), /workloads of w1 cannot be/);
-        assert.deepEqual(await watch.nodes({ ...replacement, isReplacement: false }), []);
+        await assert.rejects(watch.nodes(), /Nodes cannot be listed .*down.*what a drain would take down/);
+        await assert.rejects(watch.inspect({ name: "w1" }, "removal"), /workloads of w1 cannot be listed/);
     });
 
     it("does not take a Node that is gone for one whose network has returned", async () => {
         const clock = mock.method(Date, "now", () => clock.mock.callCount() * 3_600_000);
         await assert.rejects(
             watchOf({ nodes: [], pods: [], "pods,": [pod(), pod()] })
-                .afterReturn("w1", record)
+                .afterTurn("w1", record)
                 .finally(() => clock.mock.restore()),
             /the Node w1, which is gone/,
         );
@@ -170,6 +129,26 @@ describe("the wait for workloads", () => {
             previousWith(["m1", "m2"], { "m1-node": at(plan.kubernetesVersion), "m2-node": at("1.35.0") }),
         );
         assert.deepEqual([upgrade.nodes, maintenance.nodes], [["m2"], []]);
+    });
+
+    it("needs no API server for a host whose interrupted turn may bring it back, or that runs no pods", () => {
+        const plan = planCluster(smallCluster({ maintenance: { generation: 1 } }));
+        const old = { update: "/step maintain 1.35.0 digest" };
+        const previous = previousWith(["m1", "m2", "m3"], { "m2-node": old, "m3-node": old });
+        const reports = new Map(["m3-join", "w1-join", "lb-back-ends"].map((step) => [step, ""]));
+        const needNoApi = (ended) => {
+            const due = dueRollouts(plan, { ...previous, reports, changes: { attempt: 1, ended } });
+            return [due.upgrade.needNoApi, due.maintenance.needNoApi];
+        };
+        assert.deepEqual(needNoApi(1), [[], ["lb"]]);
+        assert.deepEqual(needNoApi(0), [["m2"], ["lb", "m3"]]);
+    });
+
+    it("is also for a node that gets 'drained: true'", () => {
+        const plan = planCluster(smallCluster({ workers: [{ ...smallCluster().workers[0], drained: true }] }));
+        const due = (reports) =>
+            dueRollouts(plan, { ...previousWith(["m1"]), isInitialized: true, reports: new Map(reports) }).drain.nodes;
+        assert.deepEqual([due([]), due([["w1-drain", ""]])], [["w1"], []]);
     });
 });
 
