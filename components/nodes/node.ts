@@ -111,7 +111,9 @@ export abstract class ClusterNode extends NodeComponent {
     /** @param after the node's join, and other steps before the drain */
     drainIfConfigured(after: pulumi.Resource[]): void {
         if (this.config.drained) {
-            this.host.register("drain", { files: this.withIdentity() }, { parent: this, dependsOn: after });
+            this.args.waits.around("drain", this.config.name, after, (dependsOn) =>
+                this.host.register("drain", { files: this.withIdentity() }, { parent: this, dependsOn }),
+            );
         }
     }
 

@@ -21,6 +21,7 @@ export interface StackFile extends Record<(typeof roles)[number], Host[]> {
     kubeadm?: { kubeletConfiguration: { maxPods: number } };
     maintenance?: { generation: number; reboot: string };
     addons?: { name: string; manifest: string }[];
+    allowLossOf?: string[];
     forward?: { port: number; nodePort: number }[];
 }
 
@@ -133,6 +134,8 @@ export interface Advice {
     /** Changes the file, or returns another one. */
     edit?(file: StackFile): StackFile | undefined;
     flags?: string[];
+    /** The user first scales the application to this number. */
+    replicas?: number;
 }
 
 /** The edits that errors name, as a user who reads the error would make them. */
@@ -159,6 +162,14 @@ const advice: [RegExp, (...found: string[]) => Advice][] = [
             edit: ({ upgrade: _, ...file }) => ({ ...file, kubernetesVersion: version }),
         }),
     ],
+    [
+        /To give it up, add (\S+) to allowLossOf/,
+        (name) => ({
+            words: `allows the loss of ${name}`,
+            edit: (file) => ({ ...file, allowLossOf: [...(file.allowLossOf ?? []), name] }),
+        }),
+    ],
+    [/scale it to one replica/, () => ({ words: "scales the application to one replica", replicas: 1 })],
     [/pulumi up --replace '(\*\*::\S+)'/, (urn) => ({ words: "repeats the run", flags: ["--replace", urn] })],
 ];
 

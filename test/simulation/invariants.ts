@@ -1,6 +1,6 @@
 import { isReady, type SimulatedCluster } from "./cluster";
 import { hostsOf, roleOf, type StackFile } from "./edits";
-import { isUnschedulable, replicas } from "./kubelets";
+import { isUnschedulable } from "./kubelets";
 import type { Machine } from "./machine";
 
 /** The Nodes, and the pods of the application. */
@@ -37,6 +37,7 @@ export class RunCheck {
         private readonly cluster: SimulatedCluster,
         private readonly file: StackFile,
         private readonly reached: StackFile,
+        private readonly replicas: number,
         private readonly flags: string[] = [],
     ) {
         const isOld = ({ name, host }) =>
@@ -48,12 +49,8 @@ export class RunCheck {
     /** @param isUsersDoing then what is broken now is no fault, until it has worked again */
     atEachMoment(objects: Objects, { isUsersDoing = false } = {}) {
         const { cluster, file } = this;
-        // `drained: true` and runs with --target do not wait for workloads (docs/operations/applications.md).
-        const isTargeted = this.flags.includes("--target");
-        const isDraining = file.workers.some(
-            ({ name, drained }) =>
-                drained && nodeIn(objects, name)?.spec.unschedulable && !cluster.machineOf(name)?.disk.isDrained,
-        );
+        // Runs with --target do not wait for workloads (docs/operations/applications.md).
+        const mayGoDown = this.flags.includes("--target") || this.replicas === 1 || Boolean(file.allowLossOf);
         for (const name of [...this.takenOut].filter((one) => isReady(nodeIn(objects, one)))) {
             this.takenOut.delete(name);
         }
@@ -89,7 +86,7 @@ export class RunCheck {
             out.length > 1 && `more workers are out than maxUnavailable: ${sorted(out.map(({ name }) => name))}`,
             !objects.pods.some(isReady) && noReplica,
         ].filter(Boolean);
-        const excused = isUsersDoing ? broken : [...this.broken, (isDraining || isTargeted) && noReplica];
+        const excused = isUsersDoing ? broken : [...this.broken, mayGoDown && noReplica];
         this.add(...broken.filter((one) => !excused.includes(one)));
         this.broken = broken;
         for (const { name, host } of hostsOf(file)) {
@@ -227,7 +224,7 @@ export class RunCheck {
             compare(`the patch round of ${name}`, Math.min(last, generation), generation);
         }
         if (inUse(file.workers).some(({ drained, paused }) => !drained && !paused)) {
-            compare("the number of replicas", objects.pods.filter(isReady).length, replicas);
+            compare("the number of replicas", objects.pods.filter(isReady).length, this.replicas);
         }
     }
 
@@ -247,8 +244,7 @@ export class RunCheck {
     /** @param output of the run */
     result(output: string) {
         this.add(output.includes("PRIVATE KEY") && "the output has a private key");
-        const hasSaid = /(no node can run|in vain for|last ready replica of) Deployment shop\/web/.test(output);
-        const said = [hasSaid && noReplica, output.includes("was not told which nodes") && drainsBackend];
-        return [...this.faults].filter((fault) => !said.includes(fault));
+        const hasSaid = output.includes("was not told which nodes");
+        return [...this.faults].filter((fault) => !(hasSaid && fault === drainsBackend));
     }
 }

@@ -59,10 +59,15 @@ export const mendedFaults: Record<string, Story> = {
         { edits: ["starts a patch round"], trouble: "Ctrl-C", at: "the run waits with w2 cordoned" },
         takenBack,
     ],
-    "a rollout drains the last replica without a word if the Node of the other worker is gone": [
+    "a rollout drains the last replica if the Node of the other worker is gone": [
         { edits: ["upgrades Kubernetes"], trouble: "the Node vanishes", at: "w2: before the run" },
         repeated,
     ],
+    "a rollout goes on although a replica has not returned": [
+        { edits: ["starts a patch round"], trouble: "no further pod fits", at: "w1: before the run" },
+        repeated,
+    ],
+    "the last worker that runs the application leaves": [{ edits: ["drains w1", "removes w2"] }],
     "a master stays out of the cluster if the run with 'lost: true' fails, and is taken back": [
         { edits: ["loses m2"], trouble: "Ctrl-C", at: "m1: forget has ended" },
         takenBack,

@@ -5,7 +5,7 @@ import type { Machine } from "./machine";
 
 const apps = "/apis/apps/v1/namespaces/shop";
 const masterLabel = "node-role.kubernetes.io/control-plane";
-export const replicas = 2;
+const replicas = 2;
 
 /** Prefers another node for each replica. */
 const application = parse(`
@@ -33,6 +33,8 @@ export const isUnschedulable = (pod) => pod.status.conditions?.some(({ reason })
 export class Kubelets {
     /** The node that stays NotReady, the one that vanishes, and whether no further pod fits on any node. */
     trouble: { notReady?: string; vanishing?: string; isFull?: boolean } = {};
+    /** Of the application. */
+    replicas = replicas;
 
     constructor(private readonly cluster: SimulatedCluster) {}
 
@@ -94,7 +96,7 @@ export class Kubelets {
         );
         await until("the scheduler has seen all pods", async () => {
             const pods = (await cluster.list(podsPath)).filter(({ metadata }) => !metadata.deletionTimestamp);
-            return pods.filter((pod) => pod.spec.nodeName || isUnschedulable(pod)).length === replicas;
+            return pods.filter((pod) => pod.spec.nodeName || isUnschedulable(pod)).length === this.replicas;
         });
         return this.report(true);
     }
@@ -107,6 +109,12 @@ export class Kubelets {
             await this.register(machine);
             await this.cluster.setCordon(machine.disk.node, machine.disk.isDrained ?? false);
         }
+    }
+
+    async scale(count: number) {
+        this.replicas = count;
+        await this.cluster.api.call("PATCH", `${apps}/deployments/web`, { spec: { replicas: count } });
+        await this.settle();
     }
 
     /** Replaces all objects with a Node for each machine that has joined, and the application. */
@@ -127,6 +135,7 @@ export class Kubelets {
             async () => !/not-ready/.test(JSON.stringify(await this.cluster.list(nodesPath))),
         );
         await api.call("POST", `${apps}/deployments`, application);
+        this.replicas = replicas;
         await this.settle();
     }
 

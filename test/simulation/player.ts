@@ -36,6 +36,7 @@ class User {
             const advice = tries < 4 ? (adviceIn(output) ?? repetition ?? this.giveUpRefusedEdit()) : undefined;
             if (advice) {
                 const file = structuredClone(this.file);
+                await (advice.replicas && simulation.scaleApplication(advice.replicas));
                 await this.up({ edits: [advice.words], flags: advice.flags }, advice.edit?.(file) ?? file);
             } else {
                 this.faults = [`no edit that the error names leads to success: ${errorIn(output)}`];

@@ -74,7 +74,7 @@ export class Simulation {
      */
     async up(run: Run, file: StackFile, reached: StackFile) {
         const { cluster, kubelets } = this;
-        const check = new RunCheck(cluster, file, reached, run.flags);
+        const check = new RunCheck(cluster, file, reached, kubelets.replicas, run.flags);
         const current = new TroubledRun(run, this.stack, cluster, kubelets, check);
         this.current = current;
         this.configure(file);
@@ -154,6 +154,10 @@ export class Simulation {
                 }
             }
         }
+    }
+
+    scaleApplication(replicas: number) {
+        return this.kubelets.scale(replicas);
     }
 
     /** Goes back to the saved cluster. */
