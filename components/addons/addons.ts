@@ -1,7 +1,6 @@
 // Imported from their own modules: the package's index loads more than a hundred modules, in every command.
 import { NodePatch, type NodePatchArgs } from "@pulumi/kubernetes/core/v1/nodePatch";
-import type { Release } from "@pulumi/kubernetes/helm/v3/release";
-import { Provider } from "@pulumi/kubernetes/provider";
+import { Provider, type ProviderArgs } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import type { Tree } from "../../config/files/tree";
@@ -22,9 +21,11 @@ import {
 } from "./chartAttempts";
 import { addonValues } from "./chartValues";
 import { cilium } from "./cilium";
+import { droppedData } from "./droppedData";
 import { wasStarted } from "./expiringJob";
 import { flannel } from "./flannel";
-import { holdsObjects, isRelease, isUsedBy, objectsOfRelease } from "./inUse";
+import { isRelease } from "./helmRelease";
+import { LiveObject } from "./liveObject";
 import { addonManifests, type LoadedManifest } from "./loadManifest";
 import {
     type KubernetesObject,
@@ -37,7 +38,9 @@ import {
 import { type NetworkManifest, networkManifest } from "./networkManifest";
 import { type AddonResource, foreignObjects, type Ownership, ownershipOf } from "./ownership";
 import { freeRelease } from "./pendingRelease";
+import { renderChart } from "./renderChart";
 import { checkUninstall } from "./uninstallGuard";
+import { UpgradeGuard } from "./upgradeGuard";
 
 export interface AddonsArgs {
     plan: ClusterPlan;
@@ -84,13 +87,15 @@ export class Addons extends pulumi.ComponentResource {
     readonly listed: pulumi.Resource[] = [];
     /** The objects of all manifests, by the names of their resources without that of this component. */
     private readonly objects = new Map<string, KubernetesObject>();
-    private readonly manifests = new Map<string, { manifest: Manifest; objects: KubernetesObject[] }>();
-    private readonly charts = new Map<string, { release: Release; namespace: string }>();
+    private readonly manifests: Manifest[] = [];
+    /** The namespace of each chart, by the name of its resource. */
+    private readonly charts = new Map<string, string>();
     private readonly work: ProgramWork;
     private readonly kept: Promise<pulumi.Resource[]>;
     private previous?: Promise<AddonResource[]>;
     private ownerships?: Map<string, Ownership>;
-    private madeProvider?: Provider;
+    private ofAddons?: Provider;
+    private ofUser?: Provider;
 
     constructor(
         private readonly name: string,
@@ -101,33 +106,48 @@ export class Addons extends pulumi.ComponentResource {
         this.work = args.work ?? new ProgramWork();
         this.podNetwork = this.network();
         this.installListed();
-        this.kept = this.work.start(Promise.all([this.keepUsed(), this.keepLabels()]).then((all) => all.flat()));
+        this.kept = this.work.start(Promise.all([this.keepData(), this.keepLabels()]).then((all) => all.flat()));
         for (const node of args.nodes) {
             this.labels(node);
         }
         this.registerOutputs({});
     }
 
-    /** Created on first use: a cluster without add-ons needs no plugin for them. */
+    /** For the user's resources. It refuses to take over an object: after a rename, Pulumi would delete that with the old resource. */
     get provider(): Provider {
-        this.madeProvider ??= new Provider(
-            this.name,
-            {
-                kubeconfig: this.args.kubeconfig,
-                // Without it a changed kubeconfig would replace everything in the cluster.
-                clusterIdentifier: this.name,
-                // An interrupted run leaves objects that are not in the state.
-                upsertExistingObjects: true,
-            },
-            // The plugin checks the cluster as soon as it is configured, and only then.
-            { parent: this, dependsOn: [this.args.initialized, this.args.granted] },
-        );
-        return this.madeProvider;
+        const name = "workloads";
+        // The user's resources are replaced if they move to a provider with another identifier, as after a rename of the cluster.
+        const identifierIn = (previous: AddonResource[]): string => {
+            const providers = previous.filter(({ outputs }) => outputs.clusterIdentifier);
+            const former = providers.find((one) => one.name === name) ?? providers[0];
+            return `${former?.outputs.clusterIdentifier ?? this.name}`;
+        };
+        this.ofUser ??= this.createProvider(`${this.name}-${name}`, {
+            clusterIdentifier: Promise.resolve(this.args.checked).then(
+                (checked) => identifierIn(checked?.previous.addons ?? []),
+                () => this.name, // the run fails anyway
+            ),
+        });
+        return this.ofUser;
+    }
+
+    /** Created on first use: a cluster without add-ons needs no plugin for them. */
+    private get addonProvider(): Provider {
+        // An interrupted run leaves objects that are not in the state.
+        this.ofAddons ??= this.createProvider(this.name, { clusterIdentifier: this.name, upsertExistingObjects: true });
+        return this.ofAddons;
+    }
+
+    /** Without `clusterIdentifier`, a changed kubeconfig would replace everything in the cluster. */
+    private createProvider(name: string, settings: ProviderArgs): Provider {
+        const { kubeconfig, initialized, granted } = this.args;
+        // The plugin checks the cluster as soon as it is configured, and only then.
+        return new Provider(name, { kubeconfig, ...settings }, { parent: this, dependsOn: [initialized, granted] });
     }
 
     /** The resources of all manifests. They are registered later than the others. */
     async objectResources(): Promise<pulumi.Resource[]> {
-        const ofManifests = [...this.manifests.values()].map(({ manifest }) => manifest.resources);
+        const ofManifests = this.manifests.map(({ resources }) => resources);
         return (await Promise.all([...ofManifests, this.kept])).flat();
     }
 
@@ -196,7 +216,9 @@ export class Addons extends pulumi.ComponentResource {
                 await this.work.start(freeRelease(blocked, master, this));
             }
         };
-        const release = installChart(`${this.name}-${name}`, chart, this.optionsAfter(after), {
+        const guard = this.master && new UpgradeGuard(this.master, (inputs) => renderChart(inputs, this.addonProvider));
+        const options = { ...this.optionsAfter(after), hooks: guard?.hooks(this) };
+        const release = installChart(`${this.name}-${name}`, chart, options, {
             attemptName: `${this.name}-${attemptOf(name)}`,
             lacksAttempt: async () => lacksAttempt(await this.inState(), name),
             reversals: async (digest) => reversalsOf(await this.inState(), name, digest),
@@ -204,7 +226,7 @@ export class Addons extends pulumi.ComponentResource {
             hadNullsAllowed: (attempt) =>
                 former(attempt).then(({ release, isSame }) => isSame && release?.outputs.allowNullValues === true),
         });
-        this.charts.set(name, { release, namespace: chart.namespace ?? defaultNamespace });
+        this.charts.set(name, chart.namespace ?? defaultNamespace);
         return release;
     }
 
@@ -237,41 +259,24 @@ export class Addons extends pulumi.ComponentResource {
                 return pulumi.runtime.isDryRun() ? undefined : found;
             },
         });
-        this.manifests.set(name, { manifest, objects });
+        this.manifests.push(manifest);
         return manifest;
     }
 
-    /** Keeps the Namespaces and CRDs that no manifest has any more, but that an add-on uses. */
-    private async keepUsed(): Promise<pulumi.Resource[]> {
+    /** Keeps the objects with data that no manifest has any more. */
+    private async keepData(): Promise<pulumi.Resource[]> {
         const previous = await this.inState();
         this.ownerships ??= ownershipOf(this.objects, previous);
-        const claimed = new Set([...this.ownerships.values()].map(({ former }) => former));
-        const dropped = previous.filter((one) => holdsObjects(one.outputs) && !claimed.has(one));
-        if (dropped.length === 0) {
-            return [];
-        }
-        // Only Helm knows the objects of a new or changed chart.
-        const installed = [...this.charts.values()].map(({ release }) =>
-            resolved(release.resourceNames).then(objectsOfRelease, () => []),
+        const { kept, notice } = await droppedData(previous, this.ownerships, async (object) =>
+            this.master ? new LiveObject(object, this.master).read() : object,
         );
-        const used = [...this.objectsByAddon(previous).values(), ...(await Promise.all(installed))].flat();
-        return dropped
-            .filter(({ outputs }) => isUsedBy(outputs as KubernetesObject, used))
-            .map((one) => keepObject(`${this.name}-${one.name}`, one, this.optionsAfter([])));
-    }
-
-    /** A chart has its Namespace, and the objects of its last run. */
-    private objectsByAddon(previous: AddonResource[]): Map<string, KubernetesObject[]> {
-        const all = new Map([...this.manifests].map(([name, { objects }]) => [name, objects]));
-        for (const [name, { namespace }] of this.charts) {
-            const former = previous.find((one) => one.name === name && isRelease(one));
-            const own = { apiVersion: "v1", kind: "Namespace", metadata: { name: namespace } };
-            all.set(name, [own, ...objectsOfRelease(former?.outputs.resourceNames)]);
+        if (notice) {
+            pulumi.log.warn(notice, this);
         }
-        return all;
+        return kept.map((one) => keepObject(`${this.name}-${one.name}`, one, this.optionsAfter([])));
     }
 
-    /** Every add-on waits for this. @throws RunError if a chart that goes would take objects of another add-on with it */
+    /** Every add-on waits for this. @throws RunError if a chart that goes would take data with it */
     private inState(): Promise<AddonResource[]> {
         this.previous ??= Promise.resolve(this.args.checked).then(async (checked) => {
             const previous = checked?.previous.addons ?? [];
@@ -282,20 +287,21 @@ export class Addons extends pulumi.ComponentResource {
     }
 
     private async checkUninstalls(previous: AddonResource[]): Promise<void> {
-        const master = this.work.mayConnect ? this.args.anyMaster : undefined;
         for (const warning of abandonedInstalls(previous, [...this.charts.keys()])) {
             pulumi.log.warn(warning, this);
         }
         for (const release of previous.filter(isRelease)) {
-            if (this.charts.get(release.name)?.namespace !== release.outputs.namespace) {
-                const others = [...this.objectsByAddon(previous)]
-                    .filter(([name]) => !(name === release.name && this.charts.has(name)))
-                    .map(([name, objects]) => [name.replace(/^listed-/, ""), objects] as const);
-                for (const warning of await checkUninstall(release, new Map(others), master)) {
+            if (this.charts.get(release.name) !== release.outputs.namespace) {
+                for (const warning of await checkUninstall(release, this.master)) {
                     pulumi.log.warn(warning, this);
                 }
             }
         }
+    }
+
+    /** Undefined in a preview. */
+    private get master(): AnyMaster | undefined {
+        return this.work.mayConnect ? this.args.anyMaster : undefined;
     }
 
     /** Waits for these resources. Undefined if the engine installs nothing after them. */
@@ -311,7 +317,12 @@ export class Addons extends pulumi.ComponentResource {
 
     private optionsAfter(resources: pulumi.Input<pulumi.Resource>[]): ManifestOptions {
         const { initialized, wholeCluster } = this.args;
-        return { parent: this, provider: this.provider, after: [initialized, ...resources], deletedWith: wholeCluster };
+        return {
+            parent: this,
+            provider: this.addonProvider,
+            after: [initialized, ...resources],
+            deletedWith: wholeCluster,
+        };
     }
 
     private async keepLabels(): Promise<pulumi.Resource[]> {
@@ -350,7 +361,7 @@ export class Addons extends pulumi.ComponentResource {
             {
                 ignoreChanges,
                 parent: this,
-                provider: this.provider,
+                provider: this.addonProvider,
                 dependsOn: joined,
                 // Reverting the patch of a Node that was deleted would create the Node again.
                 deletedWith: joined,

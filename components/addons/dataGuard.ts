@@ -4,22 +4,10 @@ import { valueAt } from "../../config/validation/settingPath";
 import { isMocked } from "../pulumi/mocks";
 import { resolved } from "../pulumi/resolved";
 import type { AnyMaster } from "../ssh/anyMaster";
+import { hasVolumes, holdsData, kubectlCommands } from "./holdsData";
 import { type ImmutableField, immutableFieldsOf, immutablePathsOf, includes, mayBeReplaced } from "./immutableFields";
 import { LiveObject, titleOf } from "./liveObject";
 import { type AddonResource, retainAnnotation } from "./ownership";
-
-/** Namespaces and CRDs have no field whose change replaces them. */
-function hasVolumes(object: Partial<KubernetesObject>): boolean {
-    return object.kind === "StatefulSet"
-        ? Boolean(valueAt(object, ["spec", "volumeClaimTemplates", 0]))
-        : object.kind === "PersistentVolume" || object.kind === "PersistentVolumeClaim";
-}
-
-/** Whether deleting this object can delete a volume. */
-function holdsData(object: Partial<KubernetesObject> = {}): boolean {
-    const policy = valueAt(object, ["spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted"]);
-    return hasVolumes(object) && (object.kind !== "StatefulSet" || policy === "Delete");
-}
 
 /** @param live undefined if the object has gone */
 function mayHoldData(live: KubernetesObject | Error | undefined): live is KubernetesObject | Error {
@@ -45,13 +33,14 @@ export async function dataGuard(
     findMaster: () => Promise<AnyMaster | undefined>,
 ): Promise<pulumi.CustomResourceOptions | undefined> {
     const recorded = former.outputs as KubernetesObject;
+    // Namespaces and CRDs have no field whose change replaces them.
     if (!hasVolumes(recorded)) {
         return undefined;
     }
     // Somebody may have changed the policy of a StatefulSet since the last run.
     const read = async (): Promise<KubernetesObject | Error | undefined> => {
         const master = await findMaster();
-        return master ? new LiveObject(object, master).read().catch((error: Error) => error) : recorded;
+        return master ? new LiveObject(recorded, master).read().catch((error: Error) => error) : recorded;
     };
     // A run without changes opens no connection.
     const isRead = mayBeReplaced(object, former);
@@ -98,8 +87,7 @@ function refusalOf(wanted: KubernetesObject, former: AddonResource, live: Kubern
     if (changed.length === 0) {
         return `${subject} is not replaced, because it can hold data, and already has the values that the program sets. Run 'pulumi refresh', and then 'pulumi up' again. If this error remains, first remove the object from the state with 'pulumi state delete'.`;
     }
-    const { name, namespace } = recorded.metadata;
-    const command = `kubectl delete ${recorded.kind.toLowerCase()} ${name}${namespace ? ` --namespace ${namespace}` : ""}`;
+    const [command] = kubectlCommands("delete", [recorded]);
     const advice =
         recorded.kind === "StatefulSet"
             ? `would delete its PersistentVolumeClaims. Keep the former values, or first run '${command} --cascade=orphan', which keeps its pods and claims`

@@ -9,6 +9,27 @@ export function titleOf({ kind, metadata }: KubernetesObject): string {
     return `${kind} ${[metadata.namespace, metadata.name].filter(Boolean).join("/")}`;
 }
 
+/** For kubectl's `--filename -`. */
+export function identitiesOf(objects: KubernetesObject[]): string {
+    return objects
+        .map(({ apiVersion, kind, metadata: { name, namespace } }) =>
+            JSON.stringify({ apiVersion, kind, metadata: { name, namespace } }),
+        )
+        .join("\n");
+}
+
+/** Returns what the cluster has of these objects. */
+export async function readObjects(objects: KubernetesObject[], master: AnyMaster): Promise<KubernetesObject[]> {
+    if (objects.length === 0) {
+        return [];
+    }
+    const printed = await master.kubectl("get --output json --ignore-not-found --filename -", identitiesOf(objects));
+    // A login shell may print a greeting.
+    const [json] = /^\{$.*^\}$/ms.exec(printed) ?? [];
+    const answer = json ? JSON.parse(json) : { kind: "List", items: [] };
+    return answer.kind === "List" ? answer.items : [answer];
+}
+
 /** An object of a manifest, as a master sees it. */
 export class LiveObject {
     constructor(
@@ -18,10 +39,7 @@ export class LiveObject {
 
     /** Undefined if the cluster does not have it. */
     async read(): Promise<KubernetesObject | undefined> {
-        // A login shell may print a greeting.
-        const [json] = /^\{$.*^\}$/ms.exec(await this.kubectl("get --output json")) ?? [];
-        const answer = json && JSON.parse(json);
-        return answer?.kind === "List" ? answer.items[0] : answer;
+        return (await readObjects([this.object], this.master))[0];
     }
 
     /**
@@ -42,18 +60,13 @@ export class LiveObject {
             `The old ${title} is not gone after ${seconds} s, so the run does not wait for its pods`,
             addon,
         );
-        await this.kubectl("delete --cascade=background --wait=false");
+        const deletion = "delete --cascade=background --wait=false --ignore-not-found --filename -";
+        await this.master.kubectl(deletion, identitiesOf([this.object]));
         const [missing] = await waitFor(findRemains, 30, addon);
         if (missing) {
             throw new Error(
                 `The new ${title} is not created, because the run has waited in vain for ${missing}. Check its finalizers and its node with 'kubectl describe', and run 'pulumi up' again when it is gone.`,
             );
         }
-    }
-
-    private kubectl(command: string): Promise<string> {
-        const { apiVersion, kind, metadata } = this.object;
-        const identity = { apiVersion, kind, metadata: { name: metadata.name, namespace: metadata.namespace } };
-        return this.master.kubectl(`${command} --ignore-not-found --filename -`, JSON.stringify(identity));
     }
 }

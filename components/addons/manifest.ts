@@ -7,6 +7,7 @@ import { unknownText } from "../ssh/projectFiles";
 import { dataGuard } from "./dataGuard";
 import { isExpiringJob, jobRecord } from "./expiringJob";
 import { mayBeReplaced } from "./immutableFields";
+import { titleOf } from "./liveObject";
 import { type AddonResource, hasOtherCreator, type Ownership, retainAnnotation, retainMarkOf } from "./ownership";
 import { replacementOptions } from "./replacement";
 
@@ -116,7 +117,10 @@ async function withOptions(
     const added = objects.filter((_, index) => !ownerships[index].former && !started[index]);
     const foreign = added.length > 0 ? await context.foreign(added) : [];
     const guards = await Promise.all(
-        ownerships.map(({ former }, index) => former && dataGuard(objects[index], former, context.readyMaster)),
+        ownerships.map(
+            ({ namesake, former = namesake }, index) =>
+                former && dataGuard(objects[index], former, context.readyMaster),
+        ),
     );
     return objects.map((object, index) => {
         const { former, isShared } = ownerships[index];
@@ -134,11 +138,8 @@ async function withOptions(
         } as Record<string, string>;
         const isForeign = annotations[retainAnnotation] === "true" || (former && !mark && hasOtherCreator(former));
         const retainOnDelete = isShared || (isForeign && !context.neverRetained?.includes(object.kind)) || undefined;
-        const replacement = former && {
-            ...replacementOptions(object, former, context.master, addon),
-            ...guards[index],
-        };
-        const options = { aliases: former ? [former.urn] : [], retainOnDelete, ...replacement };
+        const replacement = former && replacementOptions(object, former, context.master, addon);
+        const options = { aliases: former ? [former.urn] : [], retainOnDelete, ...replacement, ...guards[index] };
         if (pulumi.runtime.isDryRun() && former && !retainOnDelete && mayBeReplaced(object, former)) {
             Object.assign(annotations, { [previewAnnotation]: unknownText });
             options.ignoreChanges = [...(options.ignoreChanges ?? []), `metadata.annotations.${previewAnnotation}`];
@@ -150,19 +151,24 @@ async function withOptions(
 
 /** Leaves an object of the state as it is. Pulumi takes `retainOnDelete` from the state, so one that is not registered would go. */
 export function keepObject(name: string, { urn, outputs }: AddonResource, opts: ManifestOptions): pulumi.Resource {
-    const { apiVersion, kind, metadata } = outputs as KubernetesObject;
+    const { apiVersion, kind, metadata, spec } = outputs as KubernetesObject;
+    // The engine ignores these inputs, but the user's transforms get them.
+    const object = { apiVersion, kind, metadata: { name: metadata.name, namespace: metadata.namespace }, spec };
+    const refuse = (): never => {
+        throw new pulumi.RunError(
+            `The ${titleOf(object)} was deleted, and this run's refresh has removed it from the state. Run 'pulumi up' again.`,
+        );
+    };
     const { after, ...options } = opts;
-    return new ManifestObject(
-        name,
-        { apiVersion, kind, metadata: { name: metadata.name } },
-        {
-            ...options,
-            dependsOn: [opts.deletedWith, ...after],
-            aliases: [urn],
-            ignoreChanges: ["*"],
-            retainOnDelete: true,
-        },
-    );
+    return new ManifestObject(name, object, {
+        ...options,
+        dependsOn: [opts.deletedWith, ...after],
+        aliases: [urn],
+        ignoreChanges: ["*"],
+        retainOnDelete: true,
+        // With `--refresh`, the program sees the state from before the refresh, and would create a deleted object again.
+        hooks: isMocked() ? undefined : { beforeCreate: [refuse] },
+    });
 }
 
 /** An object of any kind, as the provider's own classes register it. */

@@ -7,6 +7,7 @@ import { valueAt } from "../../config/validation/settingPath";
 import { containersOf } from "./calico";
 import { cilium } from "./cilium";
 import { flannel } from "./flannel";
+import { holdsData } from "./holdsData";
 import { nameOf } from "./manifest";
 
 /** An object or the Helm release of the pod network. The state has no other record of the add-on. */
@@ -63,7 +64,7 @@ export function checkNetworkChange(
         ...(removeCni
             ? [`cluster.network.removeCni has no effect, because this run does not remove ${removeCni}. Remove it`]
             : []),
-        ...(hasNodes && present.length === 0 && cni !== "none"
+        ...(hasNodes && present.every(({ outputs }) => holdsData(outputs)) && cni !== "none"
             ? [
                   "cluster.network.cni adds a pod network to a running cluster. If you have installed one yourself, set none: two do not work together",
               ]

@@ -1,7 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { KubernetesObject } from "../../config/files/readManifest";
+import { manifestType } from "../pulumi/clusterTypes";
 import { waitFor } from "../pulumi/waiting";
 import type { AnyMaster } from "../ssh/anyMaster";
+import { identitiesOf } from "./liveObject";
 
 /** "true" if the object outlives its add-on, because it existed before. In the cluster, that survives an interrupted run. */
 export const retainAnnotation = "kubeadm-ha/retain";
@@ -19,6 +21,8 @@ export interface AddonResource {
 export interface Ownership {
     /** Its resource, which may have another name or type: the object has moved, or has a new `apiVersion`. */
     former?: AddonResource;
+    /** The resource of the same name, if that has another object, as after a transform. Pulumi would replace it. */
+    namesake?: AddonResource;
     /** Whether another manifest has it, too. */
     isShared: boolean;
 }
@@ -39,9 +43,15 @@ export function ownershipOf(wanted: Map<string, KubernetesObject>, previous: Add
                 (one) => one.name === name && isLiveFormOf(object, one.outputs as KubernetesObject),
             );
             const same = objects.filter((other) => isLiveFormOf(object, other) || isLiveFormOf(other, object));
-            return [name, { former: own ?? claim(object), isShared: same.length > 1 }];
+            const namesake = inState.find((one) => one.name === name && one !== own && isInManifest(one));
+            return [name, { former: own ?? claim(object), namesake, isShared: same.length > 1 }];
         }),
     );
+}
+
+/** Otherwise, the object has outlived its manifest. */
+export function isInManifest({ urn }: AddonResource): boolean {
+    return urn.includes(manifestType);
 }
 
 /** kubeadm can drop the annotation when it rewrites one of its objects. */
@@ -69,9 +79,6 @@ export async function foreignObjects(
     master: AnyMaster,
     addon?: pulumi.Resource,
 ): Promise<KubernetesObject[]> {
-    const items = objects.map(({ apiVersion, kind, metadata: { name, namespace } }) =>
-        JSON.stringify({ apiVersion, kind, metadata: { name, namespace } }),
-    );
     const columns = `A:.apiVersion,K:.kind,S:.metadata.namespace,N:.metadata.name,R:.metadata.annotations.${retainAnnotation}`;
     // kubectl fails for a kind whose CRD is still to come, but lists the other objects. Any other message is a failure.
     const withoutUnknownKinds = `| { if grep -v -e "no matches for kind" -e "^ensure CRDs" -e "^Warning:" -e "memcache.go" >&2; then exit 1; fi; }`;
@@ -79,7 +86,7 @@ export async function foreignObjects(
     const ask = async (): Promise<string[]> => {
         listed = await master.shell(
             `exec 3>&1; kubectl get --filename - --ignore-not-found --no-headers --output custom-columns=${columns} 2>&1 >&3 ${withoutUnknownKinds}`,
-            items.join("\n"),
+            identitiesOf(objects),
         );
         return [];
     };

@@ -126,7 +126,7 @@ describePart("add-ons", { hosts: ["m1", "w1"], creates: true }, () => {
         assert.deepEqual([present(), present("b")], ["", "found"]);
     });
 
-    it("keep the Namespaces and CRDs that listed add-ons use", () => {
+    it("keep Namespaces and CRDs, and a chart until its CRD is deleted", () => {
         const { addons: before } = cluster.settings;
         const shop = { name: "shop", chart: join(cluster.stack.folder, "shop"), namespace: "shop" };
         cpSync(addons.greeting.chart, shop.chart, { recursive: true });
@@ -156,11 +156,11 @@ describePart("add-ons", { hosts: ["m1", "w1"], creates: true }, () => {
         assert.deepEqual(cluster.stack.plan(), []);
         cluster.upFails(
             { addons: [...others, order] },
-            /would delete the CustomResourceDefinition orders.example.com \(used by order\)/,
+            /would delete the CustomResourceDefinition orders.example.com,/,
         );
         assert.equal(uids(), installed);
+        cluster.kubectl("delete", "crd/orders.example.com");
         cluster.up({ addons: before });
-        cluster.kubectl("wait", "--for=delete", "crd/orders.example.com", "--timeout=60s");
         assert.equal(cluster.kubectl("get", "namespace/shop", "--output=jsonpath={.status.phase}"), "Active");
     });
 

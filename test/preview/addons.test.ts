@@ -1,6 +1,5 @@
 import { strict as assert } from "node:assert";
 import { judgePlan } from "../../cli/checkPlan/judgement";
-import type { ClusterConfig } from "../../config/schema/cluster";
 import { addonFiles } from "../support/addonFiles";
 import { stackOfRelease } from "../support/engine/release";
 import { operationsOf } from "../support/engine/stack";
@@ -50,15 +49,15 @@ describe("add-ons in a state of an earlier version, without an API server", func
         assert.match(cluster.stack.stateFile(), /daemonset-kube-flannel/);
     });
 
-    it("leave a CRD that is in use as it is, in the run that removes its manifest", () => {
-        const ofCrd = (addons: ClusterConfig["addons"]): string[] => {
-            cluster.configure(cluster.config({ network: { cni: "flannel" }, addons }));
-            return operationsOf(cluster.stack.planFile())
-                .filter(({ type }) => type.endsWith(":CustomResourceDefinition"))
-                .map(({ operation }) => operation);
-        };
-        assert.deepEqual(ofCrd([addonFiles(cluster.stack.folder).sample]), []);
-        assert.deepEqual(ofCrd([]), ["delete"]);
+    it("leave a CRD as it is, in the run that removes its manifest", () => {
+        cluster.configure(cluster.config({ network: { cni: "flannel" } }));
+        const ofManifests = operationsOf(cluster.stack.planFile()).filter(({ type }) =>
+            /:(CustomResourceDefinition|Sample)$/.test(type),
+        );
+        assert.deepEqual(
+            ofManifests.map(({ operation, type }) => `${operation} ${type.split(":").at(-1)}`),
+            ["delete Sample"],
+        );
     });
 
     /** Adds their planned resources to the state. They have had these names in all versions. */

@@ -5,7 +5,8 @@ import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { KubernetesObject } from "../../config/files/readManifest";
 import { kubectlPath } from "../../toolchain/locate";
-import { dataObjects, immutableObjects, job } from "../support/addonReleases";
+import { addonFiles } from "../support/addonFiles";
+import { dataObjects, immutableObjects, job, writeChartWithData } from "../support/addonReleases";
 import { type Run, TestStack } from "../support/engine/stack";
 import { LoopbackControlPlane } from "../support/loopbackControlPlane";
 
@@ -22,7 +23,16 @@ const transformed: KubernetesObject[] = [
     },
 ];
 
-describe("the next release of a manifest, with the engine and an API server", function () {
+const named = (kind: string, name: string): KubernetesObject => ({ apiVersion: "v1", kind, metadata: { name } });
+
+const shop = (claim: string, password = "first secret"): object => ({
+    name: "shop",
+    chart: "./shop",
+    namespace: "default",
+    values: { claim, password },
+});
+
+describe("the next release of an add-on, with the engine and an API server", function () {
     this.timeout(400_000);
     this.bail(true);
 
@@ -42,7 +52,10 @@ describe("the next release of a manifest, with the engine and an API server", fu
         ]);
         stack = new TestStack("addons", "test/support/addonsProgram");
         stack.paths = [dirname(kubectlPath())];
-        stack.variables = { KUBECONFIG: cluster.kubeconfig, KUBECACHEDIR: join(folder, "cache") };
+        stack.variables = { KUBECONFIG: cluster.kubeconfig, KUBECACHEDIR: join(folder, "cache"), AS_RELEASED: "1" };
+        writeChartWithData(join(stack.programFolder, "shop"));
+        writeFileSync(join(folder, "space.yaml"), JSON.stringify(named("Namespace", "space")));
+        list(addonFiles(folder).kinds, { name: "space", manifest: join(folder, "space.yaml") }, shop("orders"));
         publish([...immutableObjects(1), ...dataObjects(1), expiring(1)]);
         stack.upOrThrow();
     });
@@ -50,6 +63,57 @@ describe("the next release of a manifest, with the engine and an API server", fu
         await cluster?.stop();
         stack?.remove();
         rmSync(folder, { recursive: true, force: true });
+    });
+
+    it("keeps what holds data when it leaves a manifest or a chart, and moves the user's claim to another provider", async () => {
+        const data = [
+            ...dataObjects(1),
+            ...transformed.slice(1),
+            ...["orders", "own"].map((name) => named("PersistentVolumeClaim", name)),
+            ...["space", "looked-up"].map((name) => named("Namespace", name)),
+            named("CustomResourceDefinition", "samples.example.com"),
+        ];
+        const before = await uids(data);
+        stack.variables.AS_RELEASED = "";
+        publish([...immutableObjects(1), expiring(1)], transformed.slice(0, 1));
+        list(shop("orders", "second secret"));
+        const { output } = stack.upOrThrow();
+        assert.deepEqual(await uids(data), before);
+        for (const deleted of [
+            "persistentvolumeclaim (claim transformed|transformed claim) --namespace default",
+            "persistentvolume volume",
+            "statefulset database --namespace default",
+            "namespace space",
+            "namespace looked-up",
+            "customresourcedefinition samples.example.com",
+        ]) {
+            assert.match(output, new RegExp(`kubectl delete ${deleted}$`, "m"));
+        }
+        assert.doesNotMatch(output, /replace|second secret/);
+        assert.doesNotMatch(await cluster.kubectl("get pvc/orders namespace/looked-up -o yaml"), /keep|kept/);
+        const { resources } = JSON.parse(stack.export()).deployment;
+        assert.match(resources.find(({ urn }: { urn: string }) => urn.endsWith("::own")).provider, /-workloads::/);
+        assert.doesNotMatch(stack.pulumiOrThrow(["preview", "--expect-no-changes"]).output, /kubectl delete/);
+    });
+
+    it("is refused if Helm would delete a claim, until the user has deleted it", async () => {
+        publish([...immutableObjects(1), ...dataObjects(1), expiring(1)]);
+        const claim = [named("PersistentVolumeClaim", "orders")];
+        const before = await uids(claim);
+        for (const [addon, action] of [
+            [shop("renamed"), "Upgrading"],
+            [{ ...shop("orders"), namespace: "space" }, "Uninstalling"],
+        ] as const) {
+            list(addon);
+            const { status, output } = stack.up();
+            assert.notEqual(status, 0);
+            assert.match(output, new RegExp(`${action} the chart shop .* would delete the \\w+ default/orders,`));
+            assert.deepEqual(await uids(claim), before);
+        }
+        await cluster.kubectl("delete persistentvolumeclaim orders --namespace default --wait=false");
+        list();
+        stack.upOrThrow();
+        assert.equal(await cluster.kubectl("get secret shop --ignore-not-found"), "");
     });
 
     it("is refused if it would replace objects that hold data, and keeps one that the user has restored", async () => {
@@ -109,8 +173,12 @@ describe("the next release of a manifest, with the engine and an API server", fu
         assert.match(stack.destroyOrThrow().output, /\d+ deleted/);
     });
 
-    function publish(objects: KubernetesObject[]): void {
-        const items = [...objects, ...transformed];
+    function list(...addons: object[]): void {
+        writeFileSync(join(stack.programFolder, "others.json"), JSON.stringify(addons));
+    }
+
+    function publish(objects: KubernetesObject[], others = transformed): void {
+        const items = [...objects, ...others];
         writeFileSync(join(stack.programFolder, "app.yaml"), JSON.stringify({ apiVersion: "v1", kind: "List", items }));
     }
 

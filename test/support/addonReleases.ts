@@ -1,3 +1,5 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import type { KubernetesObject } from "../../config/files/readManifest";
 
 const object = (apiVersion: string, kind: string, name: string, rest: object): KubernetesObject => ({
@@ -70,4 +72,27 @@ export function dataObjects(release: number): KubernetesObject[] {
             metadata: { name: "database" },
         },
     ];
+}
+
+/** Writes a chart with a claim, and with a Namespace that `helm template` always has, but that no upgrade has. */
+export function writeChartWithData(folder: string): void {
+    mkdirSync(join(folder, "templates"), { recursive: true });
+    writeFileSync(join(folder, "Chart.yaml"), "{ apiVersion: v2, name: shop, version: 1.0.0 }");
+    const template = `apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: { name: "{{ .Values.claim }}" }
+spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
+---
+apiVersion: v1
+kind: Secret
+metadata: { name: shop }
+stringData: { password: "{{ .Values.password }}" }
+{{- if not (lookup "v1" "Namespace" "" "looked-up") }}
+---
+apiVersion: v1
+kind: Namespace
+metadata: { name: looked-up }
+{{- end }}
+`;
+    writeFileSync(join(folder, "templates/all.yaml"), template);
 }

@@ -1,7 +1,8 @@
-// Installs only the add-on app.yaml, in the cluster of $KUBECONFIG. This machine runs the commands for a master.
+// Installs only the add-on app.yaml and those of others.json, in the cluster of $KUBECONFIG. This machine runs the commands for a master.
 import { exec } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { promisify } from "node:util";
+import { PersistentVolumeClaim } from "@pulumi/kubernetes/core/v1/persistentVolumeClaim";
 import * as pulumi from "@pulumi/pulumi";
 import { Addons } from "../../../components/addons/addons";
 import { lastResourceOutputs } from "../../../components/pulumi/lastOutputs";
@@ -20,12 +21,16 @@ class LocalMaster extends AnyMaster {
 const inState = lastResourceOutputs().then((state) =>
     Object.entries(state)
         .map(([urn, resource]) => ({ ...parseUrn(urn), urn, outputs: resource?.outputs ?? {} }))
-        .filter(({ name }) => name.startsWith("c-addons-"))
+        .filter(({ name }) => name.startsWith("c-addons"))
         .map((one) => ({ ...one, name: one.name.replace("c-addons-", "") })),
 );
 const cluster = new pulumi.Stash("cluster", { input: true });
-const plan = { network: { cni: "none" }, addons: [{ name: process.env.ADDON ?? "app", manifest: "app.yaml" }] };
-new Addons(
+const app = { name: process.env.ADDON ?? "app", manifest: "app.yaml" };
+const others = JSON.parse(readFileSync("others.json", "utf8"), (key, value) =>
+    key === "password" ? pulumi.secret(value) : value,
+);
+const plan = { network: { cni: "none" }, addons: [app, ...others] };
+const addons = new Addons(
     "c-addons",
     {
         plan: plan as ClusterPlan,
@@ -39,6 +44,18 @@ new Addons(
         nodes: [],
     },
     { transforms: [complete] },
+);
+export const finished = addons.objectResources().then(() => true);
+
+// Up to 0.6.0, the user's resources had the provider of the add-ons.
+const provider = process.env.AS_RELEASED ? Reflect.get(addons, "addonProvider") : addons.provider;
+new PersistentVolumeClaim(
+    "own",
+    {
+        metadata: { name: "own", annotations: { "pulumi.com/skipAwait": "true" } },
+        spec: { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "1Gi" } } },
+    },
+    { provider, deletedWith: cluster }, // no controller removes its finalizer
 );
 
 /** Changes fields that are immutable, as a user's transform may. */

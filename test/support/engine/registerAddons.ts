@@ -9,6 +9,7 @@ import type { ClusterConfig } from "../../../config/schema/cluster";
 import { smallCluster } from "../configs/examples";
 
 export interface AddonsRun {
+    component: Addons;
     /** What the next run finds. */
     state: AddonResource[];
     /** By the name of the resource. */
@@ -17,18 +18,16 @@ export interface AddonsRun {
 
 /**
  * Registers only the add-ons on mocks, after a run that has left this state.
- * @param resourceNames the output of each chart's release, by the add-on's name
  * @param anyMaster only hooks use it, and mocks call none
  * @param transformations those of the user
  */
 export async function registerAddons(
     addons: ClusterConfig["addons"],
     previous: AddonResource[] = [],
-    resourceNames: Record<string, Record<string, string[]>> = {},
     anyMaster?: AnyMaster,
     transformations: pulumi.ResourceTransformation[] = [],
 ): Promise<AddonsRun> {
-    const run: AddonsRun = { state: [], options: new Map() };
+    const run: Omit<AddonsRun, "component"> = { state: [], options: new Map() };
     const short = (name: string): string => name.replace(/^c-addons-/, "");
     await pulumi.runtime.setMocks({
         call: () => ({}),
@@ -37,7 +36,6 @@ export async function registerAddons(
                 ...inputs,
                 // Source: pulumi/pulumi-kubernetes, checkpointObject in provider/pkg/provider/provider.go
                 ...(inputs.kind && { __inputs: inputs }),
-                ...(type.endsWith(":Release") && { resourceNames: resourceNames[inputs.name] }),
             };
             // The engine returns the state without the marks of secrets.
             const outputs = JSON.parse(JSON.stringify(state), (_, value) =>
@@ -76,9 +74,13 @@ export async function registerAddons(
         { transformations: [remember, ...transformations] },
     );
     await component.objectResources();
-    await resolved(all.map(({ urn }) => urn));
+    // The mocks do not get a resource's parent, whose type is in its URN.
+    const urns = await resolved(all.map(({ urn }) => urn));
+    for (const one of run.state) {
+        one.urn = urns.find((urn) => urn.endsWith(`${one.type}::c-addons-${one.name}`)) ?? one.urn;
+    }
     for (const one of run.state.filter(({ type }) => type === manifestType)) {
         one.outputs = { ...(await resolved(ofManifests.get(`c-addons-${one.name}`))) };
     }
-    return run;
+    return { ...run, component };
 }

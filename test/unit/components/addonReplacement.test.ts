@@ -44,7 +44,7 @@ describe("the next release of a manifest", () => {
         transformations: pulumi.ResourceTransformation[] = [],
     ): Promise<AddonsRun> => {
         const manifest = write(JSON.stringify({ apiVersion: "v1", kind: "List", items }), "app.yaml");
-        return registerAddons([{ name, manifest }], last?.state, {}, masterWith(), transformations);
+        return registerAddons([{ name, manifest }], last?.state, masterWith(), transformations);
     };
     const optionsOf = (object: KubernetesObject, former: AddonResource): pulumi.CustomResourceOptions =>
         replacementOptions(object, former, masterWith(), undefined as never);

@@ -31,7 +31,7 @@ describe("a chart whose run is killed", () => {
             const chart = { name: "shop", chart: "oci://example.com/shop", version: "1.0.0" };
             const found = [];
             const remember = ({ type, opts }) => void (type.endsWith(":Release") && found.push(opts.dependsOn));
-            await registerAddons([chart], previous, {}, undefined, [remember]);
+            await registerAddons([chart], previous, undefined, [remember]);
             return (await resolved(found)).flat(2).some((one) => one instanceof Stash);
         };
         const first = await run(1);

@@ -1,0 +1,96 @@
+import * as pulumi from "@pulumi/pulumi";
+import type { KubernetesObject } from "../../config/files/readManifest";
+import { resolved } from "../pulumi/resolved";
+import type { AnyMaster } from "../ssh/anyMaster";
+import { existingData, isAmong, keepPolicy, lossesOfUpgrade, policyOf, upgradeRefusal } from "./chartLosses";
+import { dataAmong, type ReleaseName, recordedData } from "./helmRelease";
+import { stayNotice } from "./holdsData";
+import { identitiesOf, readObjects } from "./liveObject";
+import type { ReleaseInputs } from "./renderChart";
+
+/** Marks a keep policy that is only for one upgrade. It remains if the upgrade fails. */
+const temporary = "kubeadm-ha/kept-for-upgrade";
+
+/**
+ * Keeps the upgrade of a release from deleting data. It is refused if the next revision lacks such an object. That is only a
+ * prediction, so the objects also have Helm's keep policy during the upgrade.
+ */
+export class UpgradeGuard {
+    /** What the release had before the upgrade. */
+    private data: KubernetesObject[] = [];
+
+    constructor(
+        private readonly master: AnyMaster,
+        private readonly render: (inputs: ReleaseInputs) => Promise<KubernetesObject[]>,
+    ) {}
+
+    /** Only the engine knows whether it upgrades a release, and with which inputs. A preview calls no hook. */
+    hooks(addon?: pulumi.Resource): pulumi.ResourceHookBinding {
+        const inputsOf = async ({ newInputs }: pulumi.ResourceHookArgs): Promise<ReleaseInputs> =>
+            (await resolved(newInputs)) as ReleaseInputs;
+        const after = async (args: pulumi.ResourceHookArgs): Promise<void> => {
+            for (const warning of await this.after(await inputsOf(args))) {
+                await pulumi.log.warn(warning, addon);
+            }
+        };
+        return { beforeUpdate: [async (args) => this.before(await inputsOf(args))], afterUpdate: [after] };
+    }
+
+    /** @throws RunError if the upgrade would delete data, or if no master answers */
+    async before(inputs: ReleaseInputs): Promise<void> {
+        const refuse = ({ message }: Error): never => {
+            throw new pulumi.RunError(
+                `Upgrading the chart ${inputs.name} in ${inputs.namespace} may delete data, and no master can prevent that (${message}). The release was not changed. Run 'pulumi up' again.`,
+            );
+        };
+        this.data = await recordedData(inputs, "upgrade", this.master).catch(refuse);
+        const live = await this.withoutTemporaryPolicy(this.data).catch(refuse);
+        const unprotected = lossesOfUpgrade(live, []);
+        if (unprotected.length === 0) {
+            return;
+        }
+        const losses = await this.render(inputs).then(
+            (next) => lossesOfUpgrade(live, dataAmong(next, inputs.namespace)),
+            () => [], // the policy protects the objects, and Helm reports a broken chart
+        );
+        if (losses.length > 0) {
+            throw new pulumi.RunError(upgradeRefusal(inputs, losses));
+        }
+        await this.annotate(unprotected, `${keepPolicy}=keep ${temporary}=true`).catch(refuse);
+    }
+
+    /** Returns warnings. */
+    async after(release: ReleaseName): Promise<string[]> {
+        if (this.data.length === 0) {
+            return [];
+        }
+        try {
+            const recorded = await recordedData(release, "upgrade", this.master);
+            const live = await this.withoutTemporaryPolicy(recorded);
+            const staying = existingData(live).filter((object) => !isAmong(object, recorded));
+            return staying.length > 0 ? [stayNotice(staying)] : [];
+        } catch (error) {
+            return [
+                `The chart ${release.name} is upgraded, but its objects may keep the annotation ${keepPolicy} until its next upgrade (${(error as Error).message})`,
+            ];
+        }
+    }
+
+    /** Removes that policy, unless the recorded revision sets one itself, and returns the objects as they are then. */
+    private async withoutTemporaryPolicy(recorded: KubernetesObject[]): Promise<KubernetesObject[]> {
+        const live = await readObjects(this.data, this.master);
+        const marked = live.filter(({ metadata }) => metadata.annotations?.[temporary]);
+        const others = marked.filter((object) => !isAmong(object, recorded.filter(policyOf)));
+        await this.annotate(others, `${keepPolicy}-`);
+        await this.annotate(marked, `${temporary}-`);
+        return live.map((one) =>
+            others.includes(one) ? { ...one, metadata: { ...one.metadata, annotations: {} } } : one,
+        );
+    }
+
+    private async annotate(objects: KubernetesObject[], changes: string): Promise<void> {
+        if (objects.length > 0) {
+            await this.master.kubectl(`annotate --overwrite --filename - ${changes}`, identitiesOf(objects));
+        }
+    }
+}
