@@ -14,7 +14,7 @@ import { unknownText } from "./projectFiles";
 import { CommandFailed } from "./sshClient";
 import type { FirstStep, LastOutputsOf, StepArgs } from "./stepRunner";
 import { type StoredScripts, sendAgain, withStoredScripts } from "./storedScripts";
-import { asRoot } from "./sudo";
+import { asRoot, logsInput } from "./sudo";
 import { stepTimeouts } from "./timeouts";
 
 /** A first step as a `remote.Command`. */
@@ -63,7 +63,8 @@ export class ScriptDelivery {
 
     /**
      * Returns whether the host has the archive.
-     * @throws RunError if sudo refuses the password. The step would try it again, and hosts lock a user after three attempts
+     * @throws RunError if sudo logs its input, or refuses the password. The step would try that again, and hosts lock a user
+     * after three attempts
      */
     private async deliver(step: FirstCommand, to: Connection, { store }: StoredScripts): Promise<boolean> {
         const { name, elevation, isBooting, opts } = step;
@@ -77,6 +78,9 @@ export class ScriptDelivery {
             return true;
         } catch (error) {
             const reason = masked((error as Error).message);
+            if (reason.startsWith(logsInput)) {
+                throwWithFixedMessage(new pulumi.RunError(`${name} did not run on ${to.host}: ${reason}`));
+            }
             if (error instanceof CommandFailed && elevation.how === "password" && !said.includes(store.firstLine)) {
                 const refusal = `${name} did not run, because sudo has failed on ${to.host}: ${reason}\n  what to do: correct the password for sudo; '${commandLine("check")}' tries it. Then run 'pulumi up' again`;
                 throwWithFixedMessage(new pulumi.RunError(refusal));

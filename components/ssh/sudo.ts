@@ -6,9 +6,26 @@ export type Elevation = { how: "root" | "passwordless" } | { how: "password"; pa
 /** How the commands of all versions begin that need a password. */
 const readsPassword = "IFS= read -r p; ";
 
+/** How the refusal of a host begins whose sudo would write keys to its log. */
+export const logsInput = "sudo logs its input";
+
+/**
+ * Ends a pipeline, and fails if sudo logs input. Such a sudo reads its stdin at once, so a step's own check would come too late.
+ * It also gives the command a new pipe, whichever line of sudoers or plugin asks for the log. Source: sudo, src/exec_nopty.c
+ */
+function refuseInputLog(sudo: string): string {
+    const refusal = `${logsInput}, so this host gets no key: turn off log_input and log_stdin for $USER in sudoers`;
+    // PAM may print before the number.
+    const compare = `case $o in *$($s)) ;; *) echo "${refusal}" >&2; exit 1 ;; esac`;
+    return `(s="stat -Lc %i /dev/stdin"; o=$(${sudo} sh -c "$s") || exit; ${compare})`;
+}
+
+const withoutPassword = `: | ${refuseInputLog("sudo -n")} && exec sudo -n "$0" "$@"`;
+
 /**
  * Runs a command with sudo. Stdin begins with the password on two lines, then an empty line:
- * 1. The first line is for `sudo --validate` alone, so that a wrong password is one failed attempt and not three.
+ * 1. The first line is for `sudo --validate` alone, so that a wrong password is one failed attempt and not three. Then it is for
+ *    the check of the log.
  * 2. The second line is for the command's own sudo. If that does not ask (NOPASSWD), the line is still there. So
  *    everything up to the empty line is skipped. That includes a line of zeros: sudo-rs 0.2.5 reads 8 KiB ahead.
  * With -k, sudo ignores earlier logins and remembers none. No process shows the password: printf is a shell builtin.
@@ -16,17 +33,18 @@ const readsPassword = "IFS= read -r p; ";
  */
 const withPassword = [
     `${readsPassword}printf "%s\\n" "$p" | sudo -k -S -p "" -v`,
+    `printf "%s\\n" "$p" | ${refuseInputLog('sudo -k -S -p ""')}`,
     "IFS= read -r p",
     '{ printf "%s\\n%09000d\\n" "$p" 0; cat; } | sudo -k -S -p "" sh -c "while read -r l && [ \\"\\$l\\" ]; do :; done; exec \\"\\$0\\" \\"\\$@\\"" "$0" "$@"',
 ].join(" && ");
 
-/** Makes a command run as root. */
+/** Makes a command run as root. Every command does so through this, so no stdin reaches a sudo that logs it. */
 export function asRoot(command: string, { how }: Elevation): string {
     switch (how) {
         case "root":
             return command;
         case "passwordless":
-            return `sudo -n ${command}`;
+            return `sh -c '${withoutPassword}' ${command}`;
         case "password":
             return `sh -c '${withPassword}' ${command}`;
     }
@@ -34,11 +52,10 @@ export function asRoot(command: string, { how }: Elevation): string {
 
 /** Finds out from a command and its stdin how the step becomes root: the reverse of `asRoot` and `stdinFor`. */
 export function elevationOf(command: string, stdin: string): Elevation {
-    if (command.startsWith(asRoot("", { how: "passwordless" }))) {
-        return { how: "passwordless" };
+    if (command.startsWith(`sh -c '${readsPassword}`)) {
+        return { how: "password", password: stdin.split("\n", 1)[0] };
     }
-    const asked = command.startsWith(`sh -c '${readsPassword}`);
-    return asked ? { how: "password", password: stdin.split("\n", 1)[0] } : { how: "root" };
+    return { how: command.includes("sudo -n ") ? "passwordless" : "root" };
 }
 
 /** The command's stdin, after the lines that sudo reads. */

@@ -86,26 +86,29 @@ describe("the README's way @long", function () {
         }
     });
 
+    it("refuses a new host whose sudo logs its input", async () => {
+        await cluster.lab.ssh("w2", "echo 'Defaults log_input' >/etc/sudoers.d/log");
+        try {
+            assert.match(project.run("npm run check -- w2 || echo refused"), /sudo logs its input.*refused/s);
+        } finally {
+            await cluster.lab.ssh("w2", "rm /etc/sudoers.d/log");
+        }
+    });
+
     it("grows it, and warns once of what check finds on the new host", async () => {
         const stdin = `
             mkdir -p /etc/cni/net.d && echo '{}' >/etc/cni/net.d/99-other.conflist
-            echo 'Defaults log_input' >/etc/sudoers.d/log
             iptables -A INPUT -i lo -j ACCEPT && iptables -A INPUT -s ${cluster.lab.subnet}.0/24 -j ACCEPT
             iptables -A INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT && iptables -P INPUT DROP
             ip address change ${address("w2")}/24 dev eth0 valid_lft 86400 preferred_lft 86400`;
         await cluster.lab.ssh("w2", "bash -e", { stdin });
         const checked = project.run("npm run check -- w2 || [ $? = 2 ]");
         const said = project.run("pulumi up --yes --skip-preview");
-        for (const finding of [
-            "99-other.conflist",
-            "sudo writes",
-            "no rule accepts the pod network",
-            "leased by DHCP",
-        ]) {
+        for (const finding of ["99-other.conflist", "no rule accepts the pod network", "leased by DHCP"]) {
             assert.ok(checked.includes(finding), checked);
             assert.match(said.split("Diagnostics:")[1], new RegExp(`warning: w2: .*${finding}`));
         }
-        assert.ok(said.indexOf("sudo writes") < said.indexOf("prod-w2-host created"), said);
+        assert.ok(said.indexOf("99-other.conflist") < said.indexOf("prod-w2-host created"), said);
         kubectl("wait --for=condition=Ready node/w2 --timeout=180s");
         assert.doesNotMatch(project.run("pulumi up --yes --expect-no-changes"), /warning: w2/);
     });

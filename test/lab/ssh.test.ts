@@ -179,8 +179,9 @@ describe("SSH access", function () {
                     way("not-given", "ops", ssh.address("m2")),
                     way("stranger", "stranger", ssh.address("m3")),
                     way("terminal", "terminal", ssh.address("m2", 6)),
+                    way("logged", "logged", ssh.address("m3", 6)),
                 ]),
-                secrets: { ...passwords(["wrong"], "wrong"), ...passwords(["stranger", "terminal"]) },
+                secrets: { ...passwords(["wrong"], "wrong"), ...passwords(["stranger", "terminal", "logged"]) },
             });
             const { status, output } = upInFull(refused);
             assert.notEqual(status, 0);
@@ -191,6 +192,8 @@ describe("SSH access", function () {
             assert.match(failureOf("not-given", output), /sudo: a password is required/);
             assert.match(failureOf("stranger", output), /stranger may not run sudo on m3/);
             assert.match(failureOf("terminal", output), /sudo: sorry, you must have a tty to run sudo/);
+            assert.match(failureOf("logged", output), /sudo logs its input, .* for logged in sudoers/);
+            assert.equal((await lab.ssh("m3", "zcat -f /var/log/sudo-io/*/*/*/stdin")).stdout, "");
             assert.doesNotMatch(output, /horse/);
             const { stdout } = await lab.ssh(
                 "m1",

@@ -19,12 +19,11 @@ report_new_host() {
   local found
   found=$(
     exec </dev/null 2>>"$STEP_LOG"
-    check_sudo_log
     "$1"
     check_names
     tell_time
   ) || true
-  say_findings "$found" # at once: the program reads stdout only if the step succeeds, and the next step gets keys
+  say_findings "$found" # at once: the program reads stdout only if the step succeeds
   echo "$found"
 }
 
@@ -58,18 +57,6 @@ check_leftovers() {
   # systemd cannot be asked, because kubelet is not installed yet.
   for file in /etc/default/kubelet /etc/sysconfig/kubelet /etc/systemd/system/kubelet.service.d/*.conf; do
     ! grep -qs '^[^#;]*--root-dir' "$file" || finding red "$file sets --root-dir, but kubeadm-ha expects kubelet's data in /var/lib/kubelet" "remove the argument"
-  done
-}
-
-# sudo would save what steps read, and that includes keys. Source: sudoers(5), log_input and log_stdin
-check_sudo_log() {
-  local settings setting
-  [ -n "${SUDO_USER:-}" ] || return 0
-  settings=$(sudo --list --other-user="$SUDO_USER" 2>/dev/null) || return 0
-  for setting in log_input log_stdin; do # the last value of each counts
-    [ "$(grep -oE "!?\b$setting\b" <<<"$settings" | tail -n 1)" = "$setting" ] || continue
-    finding red "sudo writes the input of commands to its log, and keys reach this host as such input" "add 'Defaults:$SUDO_USER !log_input, !log_stdin' to sudoers"
-    return
   done
 }
 

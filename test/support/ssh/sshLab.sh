@@ -12,19 +12,21 @@ let_in() { # USER KEYS
 }
 
 ip address add "${IPV6:?}/64" dev eth0 nodad
-for user in root ops terminal nopasswd stranger; do
+for user in root ops terminal logged nopasswd stranger; do
   let_in "$user" "${AUTHORIZED:?}"
 done
 let_in jump "${JUMP_AUTHORIZED:?}"
-for user in ops terminal stranger; do
+for user in ops terminal logged stranger; do
   printf '%s:%s\n' "$user" "${PASSWORD:?}" | chpasswd
 done
 
 cat >/etc/sudoers.d/test <<'EOF'
 ops ALL=(ALL) ALL
 terminal ALL=(ALL) ALL
+logged ALL=(ALL) ALL
 nopasswd ALL=(ALL) NOPASSWD: ALL
 Defaults:terminal requiretty
+Defaults:logged log_input
 Defaults:ops timestamp_type=global
 EOF
 

@@ -7,7 +7,7 @@ import { Lab } from "../../../lab/lab";
 import { freePort, portAnswers } from "../port";
 
 /**
- * Password that the users "ops" and "terminal" need for sudo. It contains characters that a shell could misinterpret.
+ * Password that the users "ops", "terminal" and "logged" need for sudo. It contains characters that a shell could misinterpret.
  */
 export const sudoPassword = ` right 'horse' "$x" \\n `;
 
@@ -121,6 +121,7 @@ export class SshLab {
      * Starts a second sshd with a different host key on port 2222, and creates these users:
      * - ops: sudo with a password
      * - terminal: sudo with a password, but only from a terminal
+     * - logged: sudo with a password, which logs its input
      * - nopasswd: sudo without a password
      * - stranger: no sudo
      * - jump: a separate key

@@ -161,7 +161,7 @@ describe("resource graph", () => {
             const asOps = /m1|first-master|kubeadm-addons|access|deletion-guard/.test(name);
             for (const command of [inputs.create, inputs.update, inputs.delete].filter(Boolean)) {
                 // Steps that run once need no root rights later, because their update runs no step.
-                assert.equal(command.startsWith("sudo -n "), asOps && command.includes("/step "), name);
+                assert.equal(command.includes("sudo -n "), asOps && command.includes("/step "), name);
             }
         }
     });

@@ -67,6 +67,14 @@ describe("the delivery of the scripts", () => {
         assert.match(warnings.join(), /could not be stored on the host before c-m1-host.*: refused$/);
     });
 
+    it("does not blame the password, or leave the scripts to the step, if sudo logs its input", async () => {
+        HostRunner.prototype.run = () => Promise.reject(new CommandFailed("sudo logs its input, so …"));
+        for (const elevation of [{ how: "passwordless" }, { how: "password", password: "right" }]) {
+            const refusal = /c-m1-host did not run on m1: sudo logs its input, so …$/;
+            await assert.rejects(deliveryAfter().stdinOf(step({ elevation }), whole), refusal);
+        }
+    });
+
     it("keeps the step from trying a password again that sudo has refused", async () => {
         const withPassword = step({ elevation: { how: "password", password: "wrong" } });
         const failAfter = (stdout) => {

@@ -13,9 +13,8 @@ function plainOf(input: pulumi.Input<string>): Promise<string> {
 }
 
 describe("sudo", () => {
-    it("leaves root's commands unchanged, and uses 'sudo -n' without a password", () => {
+    it("leaves root's commands unchanged, and stdin without a password", () => {
         assert.equal(asRoot("step join", { how: "root" }), "step join");
-        assert.equal(asRoot("step join", { how: "passwordless" }), "sudo -n step join");
         assert.equal(stdinFor("#file", { how: "root" }), "#file");
         assert.equal(stdinFor("#file", { how: "passwordless" }), "#file");
     });
@@ -40,7 +39,8 @@ describe("sudo", () => {
         }
     });
 
-    it("is detected from the command that version 0.4.0 has stored", () => {
+    it("is detected from the commands that versions 0.4.0 and 0.6.0 have stored", () => {
+        assert.deepEqual(elevationOf("sudo -n step leave", ""), { how: "passwordless" });
         const command = `sh -c 'IFS= read -r p; printf "%s\\n" "$p" | sudo -k -S -p "" -v && exec sudo -k -S' step leave`;
         assert.deepEqual(elevationOf(command, "right horse\nright horse\n\n"), withPassword);
     });
@@ -48,36 +48,52 @@ describe("sudo", () => {
     /**
      * Replaces sudo, which not every machine has, with a script that records its input. test/lab uses the real sudo.
      */
-    describe("with a password, in a shell", () => {
+    describe("in a shell", () => {
         const folder = mkdtempSync(join(tmpdir(), "sudo-test-"));
         after(() => rmSync(folder, { recursive: true }));
 
-        function run(asks: boolean, password: string, read = "IFS= read -r answer") {
-            const check = asks ? `${read}; [ "$answer" = 'right  horse\\' ] || { echo refused >&2; exit 1; }` : ":";
-            const options = "while :; do case $1 in -p) shift 2 ;; -[kS]) shift ;; *) break ;; esac; done";
+        function runWith(elevation: Elevation, input: string, check: string, start = 'exec "$@"') {
+            const options = "while :; do case $1 in -p) shift 2 ;; -[kSn]) shift ;; *) break ;; esac; done";
             writeFileSync(
                 join(folder, "sudo"),
-                `#!/bin/sh\necho "$@" >>${folder}/asked\n${check}\n${options}\n[ "$1" = -v ] || exec "$@"\n`,
+                `#!/bin/sh\necho once >>${folder}/asked\n${check}\n${options}\n[ "$1" = -v ] || ${start}\n`,
             );
             chmodSync(join(folder, "sudo"), 0o755);
             writeFileSync(join(folder, "asked"), "");
             const { status, stdout, stderr } = spawnSync(
                 "sh",
-                ["-c", asRoot("sh -c 'read -r a && echo \"$a\" && exec cat'", withPassword)],
-                {
-                    input: `${password}\n${password}\n\narchive\n\n#file\n`,
-                    encoding: "utf8",
-                    env: { PATH: `${folder}${delimiter}${process.env.PATH}` },
-                },
+                ["-c", asRoot("sh -c 'read -r a && echo \"$a\" && exec cat'", elevation)],
+                { input, encoding: "utf8", env: { USER: "ops", PATH: `${folder}${delimiter}${process.env.PATH}` } },
             );
             const tries = readFileSync(join(folder, "asked"), "utf8").trim().split("\n").length;
             return { status, stdout, stderr, tries };
         }
 
+        function run(asks: boolean, password: string, read = "IFS= read -r answer") {
+            const check = asks ? `${read}; [ "$answer" = 'right  horse\\' ] || { echo refused >&2; exit 1; }` : ":";
+            return runWith(withPassword, `${password}\n${password}\n\narchive\n\n#file\n`, check);
+        }
+
+        it("passes stdin unchanged to the step without a password", () => {
+            const outcome = runWith({ how: "passwordless" }, "archive\n\n#file\n", ":");
+            assert.deepEqual(outcome, { status: 0, stdout: "archive\n\n#file\n", stderr: "", tries: 2 });
+        });
+
+        // Source: sudo 1.9.13 with log_input. It reads all of stdin, also if the command does not, and passes it on in a pipe.
+        for (const elevation of [{ how: "passwordless" }, withPassword] as Elevation[]) {
+            it(`gives no input to a sudo that logs it (${elevation.how})`, async () => {
+                const input = await plainOf(stdinFor("PRIVATE KEY\n", elevation));
+                const check = elevation.how === "password" ? "read -r answer" : ":";
+                const { status, stdout, stderr } = runWith(elevation, input, check, `tee ${folder}/log | "$@"`);
+                assert.deepEqual([status, stdout, readFileSync(join(folder, "log"), "utf8")], [1, "", ""]);
+                assert.match(stderr, /^sudo logs its input, .* log_input and log_stdin for ops in sudoers\n$/);
+            });
+        }
+
         for (const asks of [true, false]) {
             it(`passes stdin unchanged to the step if sudo ${asks ? "asks" : "does not ask"}`, () => {
                 const outcome = run(asks, "right  horse\\");
-                assert.deepEqual(outcome, { status: 0, stdout: "archive\n\n#file\n", stderr: "", tries: 2 });
+                assert.deepEqual(outcome, { status: 0, stdout: "archive\n\n#file\n", stderr: "", tries: 3 });
             });
         }
 
@@ -88,7 +104,7 @@ describe("sudo", () => {
                 "right  horse\\",
                 "answer=$(sleep 0.1; dd bs=8192 count=1 status=none | sed -n 1p)",
             );
-            assert.deepEqual(outcome, { status: 0, stdout: "archive\n\n#file\n", stderr: "", tries: 2 });
+            assert.deepEqual(outcome, { status: 0, stdout: "archive\n\n#file\n", stderr: "", tries: 3 });
         });
 
         it("tries a wrong password only once", () => {

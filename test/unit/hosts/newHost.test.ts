@@ -7,7 +7,7 @@ import { planCluster } from "../../../config/clusterPlan";
 import { smallCluster } from "../../support/configs/examples";
 import { HostFolder } from "../../support/hostFolder";
 
-// The formats are those of Debian 12's ip, iptables, nft and sudo. test/cluster/install.test.ts has a real host with such findings.
+// The formats are those of Debian 12's ip, iptables and nft. test/cluster/install.test.ts has a real host with such findings.
 describe("warnings about a new host", () => {
     let host: HostFolder;
     beforeEach(() => {
@@ -42,11 +42,6 @@ describe("warnings about a new host", () => {
         const withAddress = (line) => warnings(`ip() { echo '2: eth0    inet ${line} eth0'; }; tell_addresses`);
         assert.equal(withAddress("192.0.2.21/24 scope global"), "");
         assert.match(withAddress("192.0.2.21/24 scope global dynamic"), /192.0.2.21 is leased by DHCP/);
-    });
-
-    it("name sudo's log, even if another check fails", () => {
-        const script = "sudo() { echo '    env_reset, log_input'; }; check_names() { :; }; report_new_host false";
-        assert.match(warnings(script, { SUDO_USER: "ops" }), /^w1: sudo writes .*\nwhat to do: add 'Defaults:ops /);
     });
 
     it("name a clock only if its time is outside of the run", () => {
