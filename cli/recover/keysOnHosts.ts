@@ -1,7 +1,10 @@
 import { createPrivateKey, createPublicKey, X509Certificate } from "node:crypto";
 import { basename } from "node:path";
 import { parse } from "yaml";
+import { secretOfIdentity } from "../../components/hostFiles/ageKey";
 import { type BroughtKeys, encryptionFile, generationOf } from "../../components/hostFiles/encryptionConfiguration";
+import { type EncryptionKey, keysInFile, withoutRepeats } from "../../components/hostFiles/keyRing";
+import { retiredKeysOnMasters, snapshotKeyOnMasters } from "../../components/hostFiles/restoreKeys";
 import { type RecoveredPki, type RecoveredValues, recoveredNames } from "../../components/pki/recovered";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { type FoundCluster, generationsOf } from "./ownershipCheck";
@@ -60,6 +63,27 @@ export async function readKeys(
         }
     }
     return values;
+}
+
+/** The keys that only restores need. */
+export interface KeysOfSnapshots {
+    /** In base64. */
+    snapshotKey?: string;
+    retired: EncryptionKey[];
+}
+
+/** Asks each master, because an interrupted run may have reached only some. */
+export async function readKeysOfSnapshots({ masters }: FoundCluster, read: ReadFiles): Promise<KeysOfSnapshots> {
+    const found: KeysOfSnapshots = { retired: [] };
+    for (const { name, answer } of masters.filter((one) => one.answer.restoreKeys.length > 0)) {
+        const { [snapshotKeyOnMasters]: identity = "", [retiredKeysOnMasters]: ring } = await read(
+            name,
+            answer.restoreKeys,
+        );
+        found.snapshotKey ??= secretOfIdentity(identity)?.toString("base64");
+        found.retired = withoutRepeats([...found.retired, ...(ring ? keysInFile(ring) : [])]);
+    }
+    return found;
 }
 
 function pair(name: string): string[] {

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { parse } from "yaml";
 import { noPauseInRecovery } from "../../components/cluster/recovery";
 import { undeliver } from "../../components/hostFiles/delivery";
+import { snapshotKeyOnMasters } from "../../components/hostFiles/restoreKeys";
 import { lostEtcdKey } from "../../components/pki/recovered";
 import { sealFile, unseal } from "../../components/pki/seal";
 import type { ClusterPlan } from "../../config/clusterPlan";
@@ -10,7 +11,7 @@ import { pausedWorkers } from "../../config/pools";
 import { complete, type Outcome, runStep } from "../hostSteps";
 import { type ClusterHosts, clusterKey, configOfStack, hostsOfStack } from "../stack/clusterHosts";
 import type { HostInState } from "../stack/clusterInState";
-import { type ReadFiles, readKeys } from "./keysOnHosts";
+import { type ReadFiles, readKeys, readKeysOfSnapshots } from "./keysOnHosts";
 import { addonObjects, askOwnership, fieldManagers, releasesIn } from "./ownership";
 import { checkedMembers, type FoundCluster, foundCluster, type Member } from "./ownershipCheck";
 import type { CommandOptions } from "./recover";
@@ -69,6 +70,7 @@ export async function recoverState({ agreed, say, stack }: CommandOptions): Prom
     const { formerId, api, kept, masters } = found;
     const id = randomUUID();
     const secrets = await readKeys(stack.name, plan, found, reader(hosts, formerId));
+    const ofSnapshots = await readKeysOfSnapshots(found, reader(hosts, formerId));
     const [router] = members.flatMap(({ answer }) => answer.router);
     const facts = {
         formerId,
@@ -96,6 +98,7 @@ export async function recoverState({ agreed, say, stack }: CommandOptions): Prom
             outputs,
             facts,
             secrets,
+            ofSnapshots,
             releases: releasesIn(api, plan),
         });
     });
@@ -104,11 +107,18 @@ export async function recoverState({ agreed, say, stack }: CommandOptions): Prom
 }
 
 function inWords(stack: string, plan: ClusterPlan, { members, masters, api, kept, unlisted }: FoundCluster): string {
-    const keys = [plan.pki.external ? [] : "CAs", "service-account key", kept.encryption ? "encryption keys" : []];
+    const hasSnapshotKey = masters.some(({ answer }) => answer.restoreKeys.includes(snapshotKeyOnMasters));
+    const keys = [
+        plan.pki.external ? [] : "CAs",
+        "service-account key",
+        kept.encryption ? "encryption keys" : [],
+        hasSnapshotKey ? "snapshot key" : [],
+    ];
     const notes = [
         api.endpoint[0] !== plan.endpoint &&
             `'pulumi up' changes the endpoint to ${plan.endpoint}, as the stack file says.`,
         plan.snapshots.s3 &&
+            !hasSnapshotKey &&
             "Snapshots that are in S3 now need the former key, which no host has. New ones get a new key.",
         plan.etcd.topology === "external" && !plan.pki.external && `${lostEtcdKey}.`,
         plan.pki.external && "'pulumi up' has all certificates signed again, and restarts one master after another.",

@@ -19,6 +19,8 @@ const facts = [
     // Masters. `digest` is "DIGEST  FILE", and `key` has the names of the encryption keys.
     ...(["etcd", "adopted", "externalCa", "generation", "until", "digest", "etcdServers"] as const),
     ...(["endpoint", "audit", "key", "encrypted"] as const),
+    // Masters: the names of their files with keys that only restores need.
+    "restoreKeys",
     // Masters whose API server answers: "NAME ROLE …", "KIND NAMESPACE NAME MANAGERS", "NAMESPACE/NAME".
     ...(["node", "object", "release"] as const),
 ] as const;

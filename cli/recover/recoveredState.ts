@@ -1,8 +1,11 @@
 import { randomUUID } from "node:crypto";
+import { snapshotKeyName } from "../../components/etcd/snapshotStore";
 import { type RecoveredFacts, type RecoveredValues, recoveredNames, stashType } from "../../components/pki/recovered";
+import { retiredKeysRecord } from "../../components/pki/retiredKeys";
 import { addonsType, clusterType, foundingType } from "../../components/pulumi/clusterTypes";
 import { nameInUrn } from "../../components/pulumi/nameInUrn";
 import { dependencies } from "../../package.json";
+import type { KeysOfSnapshots } from "./keysOnHosts";
 import type { Release } from "./ownership";
 
 /** The fields that are read or written here of a resource in the JSON of `pulumi stack export`. */
@@ -34,6 +37,8 @@ export interface NewState {
     outputs: { endpoint: string; [name: string]: unknown };
     facts: RecoveredFacts;
     secrets: RecoveredValues;
+    /** Default: none. */
+    ofSnapshots?: KeysOfSnapshots;
     /** Default: none. */
     releases?: Release[];
 }
@@ -73,7 +78,7 @@ export function earlierRecovery(exported: string, stack: string): { id: string; 
  */
 export function recoveredState(
     exported: string,
-    { project, stack, id, outputs, facts, secrets, releases = [] }: NewState,
+    { project, stack, id, outputs, facts, secrets, ofSnapshots, releases = [] }: NewState,
 ): string {
     const urn = (types: string[], name: string): string =>
         `urn:pulumi:${stack}::${project}::${types.join("$")}::${name}`;
@@ -104,6 +109,12 @@ export function recoveredState(
         ...custom([clusterType, stashType], name, cluster, builtIn),
         inputs: { input },
         outputs: { input, output: input },
+    });
+    const { snapshotKey, retired = [] } = ofSnapshots ?? {};
+    const bytes = (name: string, base64: string): Resource => ({
+        ...custom([clusterType, "random:index/randomBytes:RandomBytes"], name, cluster, random),
+        inputs: { length: 32 },
+        outputs: { length: 32, base64: asSecret(base64), hex: asSecret(Buffer.from(base64, "base64").toString("hex")) },
     });
     const addons = component([clusterType, addonsType], `${stack}-addons`, cluster);
     const settings = {
@@ -140,6 +151,8 @@ export function recoveredState(
         { ...uuid, id, outputs: { id, result: id } },
         stash(recoveredNames(stack).facts, facts),
         ...Object.entries(secrets).map(([name, value]) => stash(name, asSecret(value))),
+        ...(snapshotKey ? [bytes(snapshotKeyName(stack), snapshotKey)] : []),
+        ...(retired.length > 0 ? [stash(`${stack}-${retiredKeysRecord}`, asSecret(retired))] : []),
         ...(releases.length > 0 ? [addons, kubernetes, ...releases.map(release)] : []),
     ];
     return JSON.stringify(state);

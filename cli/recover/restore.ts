@@ -66,7 +66,7 @@ async function replaceData(
     };
     const staged = await run(member, "stage-restore");
     const settings = { UNFINISHED: valueIn(staged, "unfinished"), KEYS: valueIn(staged, "keys") };
-    await run(master, "keep-settings", settings);
+    await run(master, "keep-settings", { ...settings, SEALED_KEYS: valueIn(staged, "sealedKeys") });
     const reset = others.filter((host) => !unreachable.includes(host.name));
     complete(await runStep({ hosts: reset, step: "reset --confirmed", say }));
     if (master !== member) {

@@ -4,6 +4,7 @@ import type { ClusterPlan } from "../../config/clusterPlan";
 import { ConfigError } from "../../config/validation/configError";
 import { ageKey } from "../hostFiles/ageKey";
 import { shellSettings } from "../hostFiles/hostSettings";
+import { type EncryptionKey, keyRing } from "../hostFiles/keyRing";
 import { irreplaceable } from "../pulumi/irreplaceable";
 import type { Host } from "../ssh/host";
 
@@ -11,42 +12,63 @@ export interface SnapshotStoreArgs {
     cluster: string;
     plan: ClusterPlan;
     secretAccessKey?: pulumi.Input<string>;
+    /** Only with `snapshots.s3`. */
+    keys?: SnapshotKeys;
     /** Hosts with etcd members, and the steps by which they have joined. */
     members: { host: Host; joined: pulumi.Resource }[];
 }
 
-/** Name of the resource with the key that decrypts stored snapshots. */
-export const snapshotKeyName = (cluster: string) => `${cluster}-snapshot-key`;
+/** Secrets. */
+export interface SnapshotKeys {
+    /** Decrypts stored snapshots. In base64. */
+    snapshotKey: pulumi.Output<string>;
+    /** All that data in etcd may need. */
+    encryptionKeys: pulumi.Output<EncryptionKey[]>;
+}
+
+/** Name of the resource with the key that decrypts stored snapshots, without that of the cluster. */
+export const snapshotKeyResource = "snapshot-key";
+
+export const snapshotKeyName = (cluster: string) => `${cluster}-${snapshotKeyResource}`;
+
+/** Returns the key, in base64. */
+export function createSnapshotKey(cluster: string, opts: pulumi.CustomResourceOptions): pulumi.Output<string> {
+    return irreplaceable("base64", new random.RandomBytes(snapshotKeyName(cluster), { length: 32 }, opts)).base64;
+}
 
 /**
- * Lets the hosts store their snapshots in S3. They encrypt them for a key that only Pulumi's state has, and for the user's
- * recipients.
+ * Lets the hosts store their snapshots in S3. They encrypt them for the cluster's snapshot key and for the user's recipients, and
+ * add the keys of the data in them.
  */
 export function storeSnapshots(
-    { cluster, plan, secretAccessKey, members }: SnapshotStoreArgs,
+    { cluster, plan, secretAccessKey, keys, members }: SnapshotStoreArgs,
     opts: pulumi.CustomResourceOptions,
 ): void {
     const { s3, recipients } = plan.snapshots;
-    if (!s3) {
+    if (!s3 || !keys) {
         return;
     }
-    const key = irreplaceable("base64", new random.RandomBytes(snapshotKeyName(cluster), { length: 32 }, opts));
-    const files = pulumi.all([key.base64, secretAccessKey]).apply(([own, secret = ""]) => [
-        {
-            path: "/etc/kubeadm-ha/snapshot-store.conf.new",
-            mode: "0600",
-            content: shellSettings({
-                S3_ENDPOINT: s3.endpoint.replace(/\/$/, ""),
-                S3_BUCKET: s3.bucket,
-                S3_REGION: s3.region,
-                S3_PREFIX: s3.prefix ?? `${cluster}/`,
-                S3_ACCESS_KEY: s3.accessKeyId,
-                S3_SECRET_KEY: secret,
-                S3_DAYS: String(s3.keepDays),
-                RECIPIENTS: [ageKey(Buffer.from(own, "base64")).recipient, ...recipients].join(" "),
-            }),
-        },
-    ]);
+    const files = pulumi
+        .all([keys.snapshotKey, keys.encryptionKeys, secretAccessKey])
+        .apply(([own, ofData, secret = ""]) => [
+            {
+                path: "/etc/kubeadm-ha/snapshot-store.conf.new",
+                mode: "0600",
+                content: shellSettings({
+                    S3_ENDPOINT: s3.endpoint.replace(/\/$/, ""),
+                    S3_BUCKET: s3.bucket,
+                    S3_REGION: s3.region,
+                    S3_PREFIX: s3.prefix ?? `${cluster}/`,
+                    S3_ACCESS_KEY: s3.accessKeyId,
+                    S3_SECRET_KEY: secret,
+                    S3_DAYS: String(s3.keepDays),
+                    RECIPIENTS: [ageKey(Buffer.from(own, "base64")).recipient, ...recipients].join(" "),
+                }),
+            },
+            ...(ofData.length > 0
+                ? [{ path: "/run/kubeadm-ha/key-ring.yaml", mode: "0600", content: keyRing(ofData) }]
+                : []),
+        ]);
     for (const { host, joined } of members) {
         host.register("store-snapshots", { files: pulumi.secret(files) }, { ...opts, dependsOn: joined });
     }

@@ -12,3 +12,11 @@ export function ageKey(secret: Uint8Array): { identity: string; recipient: strin
         recipient: text("age", x25519.getPublicKey(secret)),
     };
 }
+
+/** The bytes that `ageKey` has made this identity from; undefined if the text is none. */
+export function secretOfIdentity(identity: string): Buffer | undefined {
+    // The errors of the other functions quote the text.
+    const words = bech32.decodeUnsafe(identity.trim(), false)?.words;
+    const bytes = words && bech32.fromWordsUnsafe(words);
+    return bytes?.length === 32 ? Buffer.from(bytes) : undefined;
+}

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import type { Tree } from "../../config/files/tree";
 import { writeYaml } from "../../config/files/writeYaml";
 import type { EncryptionConfig } from "../../config/schema/encryption";
+import type { EncryptionKey } from "./keyRing";
 
 /** Path on masters. kubeadm makes this folder available to the API server. */
 export const encryptionFile = "/etc/kubernetes/pki/kubeadm-ha-encryption.yaml";
@@ -82,6 +83,10 @@ function providersOfGenerationZero({ providers = [], areInUse = false }: Partial
 /** Returns the generation of a key by its name: "key2-0a1b2c3d". Any other name has 0. */
 export function generationOf(name: string): number {
     return Number(/^key(\d+)-[0-9a-f]{8}$/.exec(name)?.[1] ?? 0);
+}
+
+export function generatedKey(generation: number, secret: string): EncryptionKey {
+    return { provider: "secretbox", name: nameOf(generation, secret), secret };
 }
 
 /** Every value in etcd begins with the name of its key. The digest tells apart keys of the same generation. */

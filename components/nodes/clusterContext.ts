@@ -39,6 +39,8 @@ export interface ClusterContext {
     machines?: Map<string, Machine>;
     /** The API servers' file with the keys for data in etcd, a secret. Default: no encryption. */
     encryption?: pulumi.Output<string>;
+    /** The keys that only restores need, for each master. Default: none. */
+    restoreKeys?: pulumi.Output<DeliveredFile[]>;
 }
 
 /** A step that changes the whole cluster. It runs on one master. */

@@ -45,7 +45,7 @@ export class JoiningMaster extends ClusterNode {
     ) {
         requireCluster("JoiningMaster", args?.plan);
         super("master", args, opts);
-        const { plan, host, pki, encryption, machines } = args;
+        const { plan, host, pki, encryption, restoreKeys, machines } = args;
         this.backEnd = backEndOf(host, plan.kubeadm.bindPort);
 
         // If the user keeps the CAs' keys, the host gets all its certificates from this program.
@@ -65,6 +65,7 @@ export class JoiningMaster extends ClusterNode {
             maintainFiles: allFiles(
                 nextCertificates ?? pki.masterFilesBeside("/run/kubeadm-ha/shared-pki"),
                 encryptionFiles(encryption, "/run/kubeadm-ha/encryption.yaml"),
+                restoreKeys ?? [],
             ),
         };
 
@@ -86,12 +87,13 @@ export class JoiningMaster extends ClusterNode {
      * it needs no bootstrap token and no certificate key.
      */
     join(after: pulumi.Resource[]): HostStep {
-        const { plan, host, pki, encryption } = this.args;
+        const { plan, host, pki, encryption, restoreKeys } = this.args;
         const files = this.joinFiles(this.identity, [
             pki.identities.administratorFiles(caFiles.given),
             pki.masterFiles,
             this.given ?? [],
             encryptionFiles(encryption, encryptionFile),
+            restoreKeys ?? [],
             [earlierMasters(plan, host)],
         ]);
         const dependsOn = [this.prepared, ...after];

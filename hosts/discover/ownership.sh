@@ -11,6 +11,7 @@ export STEP_LIB=$here/../lib STEP_NAME=discover STEP_LOG=$here/log
 unset {http,https,all,no}_proxy {HTTP,HTTPS,ALL,NO}_PROXY
 . "$STEP_LIB/adoption/inspection.sh"
 . "$STEP_LIB/control-plane/encryption.sh"
+. "$STEP_LIB/control-plane/restore-keys.sh"
 . "$STEP_LIB/core/own-tools.sh"
 . "$STEP_LIB/packages/node-upgrade.sh"
 use_own_tools "$here/tools"
@@ -51,6 +52,7 @@ tell_master() {
   (cd "$master_pki" && tell digest sha256sum {ca,etcd/ca,front-proxy-ca}.{crt,key} sa.{key,pub})
   tell etcdServers argument "$api_server_manifest" etcd-servers
   tell audit argument "$api_server_manifest" audit-policy-file
+  tell restoreKeys find "$snapshot_key" "$retired_keys" -printf '%f\n'
   if [ -s "$encryption" ]; then
     tell key keys_in "$encryption"
     tell encrypted resources_in "$encryption"

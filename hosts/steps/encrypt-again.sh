@@ -25,29 +25,9 @@ all_use_present_keys() {
   done
 }
 
-# Prints the namespaces with objects that a different key has written; "-" for objects without a namespace.
-namespaces_to_write() {
-  local objects
-  objects=$(objects_of "$1") || return 1
-  awk -v key="$(first_key_in "$encryption")" 'NF && $2 != key { print ($1 ~ /\// ? substr($1, 1, index($1, "/") - 1) : "-") }' <<<"$objects" | sort --unique
-}
-
-# An API server writes an object again, even if nothing has changed, if its key is not the present one.
-write_again() {
-  local place=(--namespace "$2")
-  if [ "$2" = - ]; then place=(); fi
-  kube "${place[@]}" get "$1" --output json | run kube "${place[@]}" replace --validate=false --filename - || true # others may change objects meanwhile
-}
-
 encrypt() {
-  local namespaces namespace
-  for _ in 1 2 3 4 5; do
-    namespaces=$(namespaces_to_write "$1") || die "etcd cannot be read"
-    [ -n "$namespaces" ] || return 0
-    say "writes $1 in $(wc -l <<<"$namespaces") namespaces again with the present key"
-    for namespace in $namespaces; do write_again "$1" "$namespace"; done
-  done
-  die "some $1 are still written with a previous key, in the namespaces $(paste -sd ' ' <<<"$namespaces")" "$STEP_LOG on this host says what refuses the writes, such as an admission webhook; fix that, then run 'pulumi up' again"
+  write_all_with "$(first_key_in "$encryption")" "$1" \
+    || die "some $1 are still written with a previous key, in the namespaces $(paste -sd ' ' <<<"$stale_namespaces")" "$STEP_LOG on this host says what refuses the writes, such as an admission webhook; fix that, then run 'pulumi up' again"
 }
 
 receive_files

@@ -5,6 +5,7 @@ set -euo pipefail
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/control-plane/kept-settings.sh"
 . "$STEP_LIB/control-plane/registration.sh"
+. "$STEP_LIB/control-plane/retired-keys.sh"
 . "$STEP_LIB/etcd/alone.sh"
 . "$STEP_LIB/node/node.sh"
 . /etc/kubeadm-ha/host.conf
@@ -19,7 +20,9 @@ if [ "$ETCD" != stacked ]; then
   clear_pod_network # the snapshot may have different addresses for the pods of this node
   start_kubelet
 fi
+leave_retired_keys
 await_api_server
+note_present_keys
 put_back_settings "$SNAPSHOT"
 list_restored_nodes
 newer=$(newer_nodes)

@@ -20,6 +20,7 @@ if [ "$ROLE" != worker ]; then
   . "$STEP_LIB/certificates/renewal.sh"
   . "$STEP_LIB/control-plane/files.sh"
   . "$STEP_LIB/control-plane/registration.sh"
+  . "$STEP_LIB/control-plane/restore-keys.sh"
   . "$STEP_LIB/etcd/etcd.sh"
 fi
 
@@ -142,6 +143,7 @@ is_stacked_master() { [ "$ROLE" = master ] && [ "$ETCD" = stacked ]; }
 
 receive_file
 decide
+if [[ $ROLE == master && $action == @(keep|register|adopt) ]]; then receive_restore_keys; fi
 if [ "$action" = keep ] || [ "$action" = register ]; then
   if [ "$action" = register ]; then create_missing_node; fi
   bring_back_api_server # of a `leave` that was killed
@@ -190,7 +192,10 @@ if ! attempt_finished; then
   mark_attempt begun
   receive_files # the PKI; a host that was refused never gets it
   place_serving_certificate
-  if [ "$ROLE" = master ]; then place_control_plane_files "$wanted_control_plane_files"; fi
+  if [ "$ROLE" = master ]; then
+    place_control_plane_files "$wanted_control_plane_files"
+    keep_restore_keys
+  fi
   say "joins as $ROLE (kubeadm join)"
   join=(run kubeadm join --config "$join_settings" --ignore-preflight-errors "$etcd_folder_check")
   if is_stacked_master; then wait_for_earlier_masters; fi

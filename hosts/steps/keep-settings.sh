@@ -4,15 +4,13 @@ set -euo pipefail
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/etcd/alone.sh"
-. "$STEP_LIB/control-plane/encryption.sh"
 . "$STEP_LIB/control-plane/kept-settings.sh"
+. "$STEP_LIB/control-plane/retired-keys.sh"
 . /etc/kubeadm-ha/host.conf
 
 receive_files
 . /run/kubeadm-ha/restore.conf
-for key in $KEYS; do
-  grep -qxF "$key" <<<"$(keys_in "$encryption")" || die "the snapshot $SNAPSHOT is encrypted with $key, which the cluster no longer has" "choose a newer one: $see_snapshots"
-done
+require_keys "$SNAPSHOT" "$KEYS" "${SEALED_KEYS:-}"
 if are_settings_kept "$UNFINISHED" "$SNAPSHOT"; then
   say "has saved the cluster's settings already"
   exit 0

@@ -37,6 +37,7 @@ if [ "$ROLE" = master ]; then
   . "$STEP_LIB/certificates/renewal.sh"
   . "$STEP_LIB/control-plane/encryption.sh"
   . "$STEP_LIB/control-plane/registration.sh"
+  . "$STEP_LIB/control-plane/restore-keys.sh"
   . "$STEP_LIB/control-plane/settings.sh"
   . "$STEP_LIB/control-plane/traffic.sh"
   . "$STEP_LIB/control-plane/upgrade.sh"
@@ -104,7 +105,10 @@ wait_for_api_server "$(step_kubeconfig)"
 mend_kubelet_certificate
 create_missing_node
 if [ "$ROLE" = worker ]; then move_kubelet; elif endpoint_changes; then use_endpoint; fi
-if [ "$ROLE" = master ]; then follow_encryption; fi
+if [ "$ROLE" = master ]; then
+  follow_encryption # refuses an older state, which has fewer retired keys
+  keep_restore_keys
+fi
 if upgrade_begun || [ "$(installed_version)" != "$KUBERNETES_VERSION" ]; then upgrade; fi
 follow_packages
 follow_containerd_settings

@@ -1,16 +1,22 @@
 import { strict as assert } from "node:assert";
+import { retiredKeysOnMasters } from "../../components/hostFiles/restoreKeys";
 import { cluster, describePart } from "../support/lab/parts";
 import { assertSecretIsReadable, createSecret, filesWith, keysInUse } from "../support/lab/secretsAtRest";
 
 describePart("encryption of data in etcd", { application: true }, () => {
     let snapshot: string;
+    let withFormerKey: string;
 
     it("can be switched off", async () => {
         createSecret(cluster, "decrypted");
+        withFormerKey = cluster.stack.takeSnapshot();
         cluster.up({ encryption: { rotate: "decrypt" } });
         cluster.up({ encryption: false });
         assert.deepEqual(await keysInUse(cluster), ["none"]);
-        assert.equal(await filesWith(cluster, "m1", "secretbox", "/etc/kubernetes"), "");
+        assert.equal(
+            await filesWith(cluster, "m1", "secretbox", "/etc/kubernetes"),
+            `/etc/kubernetes/pki/${retiredKeysOnMasters}`,
+        );
         snapshot = cluster.stack.takeSnapshot();
     });
 
@@ -27,6 +33,14 @@ describePart("encryption of data in etcd", { application: true }, () => {
         assert.deepEqual(await keysInUse(cluster), ["key1"]);
         assertSecretIsReadable(cluster, "decrypted");
         cluster.passesVerify();
+        cluster.application.isIntact();
+    });
+
+    it("gives the present key to the Secrets of a restored snapshot that needs a retired one", async () => {
+        cluster.recover("--snapshot", withFormerKey);
+        assertSecretIsReadable(cluster, "decrypted");
+        cluster.stack.upOrThrow("--refresh");
+        assert.deepEqual(await keysInUse(cluster), ["key1"]);
         cluster.application.isIntact();
     });
 });

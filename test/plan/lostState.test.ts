@@ -1,6 +1,7 @@
 import { strict as assert } from "node:assert";
-import { randomUUID } from "node:crypto";
+import { randomBytes, randomUUID } from "node:crypto";
 import { earlierRecovery, recoveredState } from "../../cli/recover/recoveredState";
+import { generatedKey } from "../../components/hostFiles/encryptionConfiguration";
 import { StandInCluster } from "../support/engine/standInCluster";
 import { recoveredEncryptionKey, recoveredFacts, recoveredSecrets } from "../support/recoveredCluster";
 
@@ -9,6 +10,12 @@ describe("the state that 'recover --state' writes", function () {
 
     const id = randomUUID();
     const until = new Date(Date.now() + 100 * 24 * 3_600_000).toISOString();
+    /** The stack file has no `snapshots.s3`, and no longer this encryption key. */
+    const ofSnapshots = {
+        snapshotKey: randomBytes(32).toString("base64"),
+        retired: [generatedKey(1, randomBytes(32).toString("base64"))],
+    };
+    const keysOfSnapshots = [ofSnapshots.snapshotKey, ofSnapshots.retired[0].secret];
     let cluster: StandInCluster;
 
     before(async () => {
@@ -20,7 +27,15 @@ describe("the state that 'recover --state' writes", function () {
         const facts = { ...recoveredFacts, hosts: ["m1"], until };
         const secrets = recoveredSecrets("lost");
         stack.import(
-            recoveredState(stack.export(), { project: "kubeadm-ha", stack: "lost", id, outputs, facts, secrets }),
+            recoveredState(stack.export(), {
+                project: "kubeadm-ha",
+                stack: "lost",
+                id,
+                outputs,
+                facts,
+                secrets,
+                ofSnapshots,
+            }),
         );
     });
     after(() => cluster?.remove());
@@ -38,9 +53,13 @@ describe("the state that 'recover --state' writes", function () {
         assert.deepEqual(earlierRecovery(stack.export(), "lost"), { id, formerId: undefined });
         const state = stack.stateFile();
         assert.doesNotMatch(state, new RegExp(`PRIVATE KEY|${recoveredEncryptionKey}`));
-        assert.doesNotMatch(state, /CertificateAuthority|RandomBytes|"audit": "metadata"/);
+        assert.doesNotMatch(state, /CertificateAuthority|::lost-encryption-key|"audit": "metadata"/);
         assert.ok(state.includes("lost-recovered-encryption-key-1"));
-        assert.ok(stack.export("--show-secrets").includes(until));
+        const revealed = stack.export("--show-secrets");
+        assert.ok(revealed.includes(until));
+        for (const key of keysOfSnapshots) {
+            assert.deepEqual([revealed.includes(key), state.includes(key)], [true, false]);
+        }
         assert.deepEqual(stack.plan(), []);
     });
 });

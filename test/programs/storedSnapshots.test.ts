@@ -1,6 +1,9 @@
 import { strict as assert } from "node:assert";
 import { randomBytes } from "node:crypto";
 import { ageKey } from "../../components/hostFiles/ageKey";
+import { generatedKey } from "../../components/hostFiles/encryptionConfiguration";
+import { keyRing } from "../../components/hostFiles/keyRing";
+import { snapshotKeyOnMasters } from "../../components/hostFiles/restoreKeys";
 import { type S3Answer, S3StandIn, s3Error } from "../support/s3StandIn";
 import { StoreHost } from "../support/storeHost";
 
@@ -41,6 +44,24 @@ describe("stored snapshots, with age", () => {
         );
         bucket.objects.set(`k8s${name}.tar.age`, Buffer.from(sealed, "base64"));
         await assertComesBack();
+    });
+
+    it("contain their encryption keys, which a master that lacks them gets with the snapshot key", async () => {
+        const key = generatedKey(2, randomBytes(32).toString("base64"));
+        host.write("run/kubeadm-ha/key-ring.yaml", keyRing([key]));
+        await succeeds(". scripts/steps/store-snapshots.sh <<<'#last'");
+        await succeeds(store);
+        await assertComesBack();
+        assert.ok(
+            !(host.read(`fetched/${name}.conf`) + host.read("etc/kubeadm-ha/snapshot-store.conf")).includes(key.secret),
+        );
+        const requireKey = (sealed: string): string =>
+            `. "$STEP_LIB/control-plane/retired-keys.sh"; require_keys ${name} ${key.name} "${sealed}"`;
+        host.write(`etc/kubernetes/pki/${snapshotKeyOnMasters}`, identity);
+        await fails(requireKey(""), /is encrypted with key2-\w+, which the cluster no longer has/);
+        await succeeds(requireKey(`$(value_in fetched/${name}.conf sealedKeys)`));
+        await succeeds("mv etc/kubernetes/pki/kubeadm-ha-{uploaded,retired}-keys.yaml");
+        await succeeds(requireKey(""));
     });
 
     const passingFaults: Record<string, S3Answer> = {

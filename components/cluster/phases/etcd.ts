@@ -1,7 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../../config/clusterPlan";
 import { ExternalEtcd } from "../../etcd/externalEtcd";
-import { storeSnapshots } from "../../etcd/snapshotStore";
+import { type SnapshotKeys, storeSnapshots } from "../../etcd/snapshotStore";
 import type { ClusterContext } from "../../nodes/clusterContext";
 import type { JoiningMaster } from "../../nodes/joiningMaster";
 import type { Rollout } from "../../nodes/rollout";
@@ -28,8 +28,9 @@ export function configureSnapshotStore(
     { inputs, plan, cluster }: Run,
     etcd: ExternalEtcd | undefined,
     mastersJoined: Rollout<JoiningMaster>,
+    keys: SnapshotKeys | undefined,
 ): void {
     const members = etcd?.hosts ?? mastersJoined.map(({ host }, joined) => ({ host, joined }));
-    const args = { cluster: inputs.name, plan, members, secretAccessKey: inputs.s3SecretAccessKey };
+    const args = { cluster: inputs.name, plan, members, keys, secretAccessKey: inputs.s3SecretAccessKey };
     storeSnapshots(args, { parent: cluster });
 }

@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { SnapshotKeys } from "../../etcd/snapshotStore";
 import type { BroughtKeys } from "../../hostFiles/encryptionConfiguration";
 import type { ClusterContext } from "../../nodes/clusterContext";
 import { watchHosts } from "../../nodes/hostStates";
@@ -11,6 +12,7 @@ import { Adoption } from "../adoption";
 import { repeatedRemovals } from "../repeatedRemovals";
 import type { Run } from "../run";
 import { createMachines } from "./machines";
+import { keepRestoreKeys } from "./restoreKeys";
 import { revertedRollbacksFile } from "./rollback";
 
 /** What the components of all hosts share. */
@@ -19,6 +21,8 @@ export interface SharedResources extends ClusterContext {
     kubeconfig: pulumi.Output<string>;
     /** Only in an adopted cluster: the steps that fail if something prevents the adoption. */
     inspected?: HostStep[];
+    /** Only with `snapshots.s3`. */
+    snapshotKeys?: SnapshotKeys;
 }
 
 /**
@@ -39,6 +43,9 @@ export function createSharedResources(run: Run, waits: RolloutWaits, allowed: Pr
     const former = { recovered: recovery?.pki(plan.pki.generation, parent), recoveredUntil: recovery?.facts.until };
     const pki = new Pki(`${name}-pki`, { plan, etcdClientKey, importFrom, ...former }, child);
     const kubeconfig = pki.adminKubeconfig(plan.endpoint);
+    const recovered = (generation: number): string | undefined => recovery?.encryptionKey(generation, parent);
+    const encryption = encryptionKeys(name, plan, child, recovered, broughtKeys);
+    const restoreKeys = keepRestoreKeys(run, encryption);
     return {
         ...forSteps,
         isRecovered: recovery !== undefined,
@@ -53,13 +60,9 @@ export function createSharedResources(run: Run, waits: RolloutWaits, allowed: Pr
         revertedRollbacks: revertedRollbacksFile(run),
         repeatedRemovals: (host) => run.afterChecks(({ previous }) => repeatedRemovals(host, previous)),
         repairs: watchHosts(name, plan, access, child),
-        encryption: encryptionKeys(
-            name,
-            plan,
-            child,
-            (generation) => recovery?.encryptionKey(generation, parent),
-            broughtKeys,
-        ),
+        encryption,
+        restoreKeys: restoreKeys.files,
+        snapshotKeys: restoreKeys.forUploads,
     };
 }
 

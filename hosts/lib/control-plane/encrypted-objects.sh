@@ -4,7 +4,9 @@
 
 [[ -v lib_encrypted_objects ]] && return
 readonly lib_encrypted_objects=1
+. "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/etcd/etcd.sh"
+. "$STEP_LIB/node/kubectl.sh"
 . "$STEP_LIB/node/manifests.sh"
 
 argument_of_api_server() { argument "$manifests/kube-apiserver.yaml" "$1"; }
@@ -20,12 +22,14 @@ ask_etcd() {
   fi
 }
 
-# folder_of RESOURCE: prints where etcd has its objects.
-folder_of() {
+etcd_root() {
   local prefix
   prefix=$(argument_of_api_server etcd-prefix)
-  if [[ $1 == *.* ]]; then echo "${prefix:-/registry}/${1#*.}/${1%%.*}/"; else echo "${prefix:-/registry}/$1/"; fi
+  echo "${prefix:-/registry}"
 }
+
+# folder_of RESOURCE: prints where etcd has its objects.
+folder_of() { if [[ $1 == *.* ]]; then echo "$(etcd_root)/${1#*.}/${1%%.*}/"; else echo "$(etcd_root)/$1/"; fi; }
 
 # some_objects START FOLDER: prints "PATH KEY" of the first objects from START on. KEY is "identity" for plain text.
 some_objects() {
@@ -38,10 +42,11 @@ some_objects() {
     }'
 }
 
-# objects_of RESOURCE: prints "PATH KEY" of all its objects, the path without its folder. Reads some at a time, to save memory.
-objects_of() {
-  local folder next objects
-  folder=$(folder_of "$1") next=$folder
+objects_of() { objects_below "$(folder_of "$1")"; }
+
+# objects_below FOLDER: prints "PATH KEY" of all its objects, the path without the folder. Reads some at a time, to save memory.
+objects_below() {
+  local folder=$1 next=$1 objects
   while true; do
     objects=$(some_objects "$next" "$folder") || return 1
     [ -n "$objects" ] || return 0
@@ -49,4 +54,30 @@ objects_of() {
     next=$(tail -n 1 <<<"$objects")
     next="${next% *}!" # no path has a lower character
   done
+}
+
+# namespaces_to_write KEY RESOURCE: prints those with objects that a different key has written; "-" for objects without a namespace.
+namespaces_to_write() {
+  local objects
+  objects=$(objects_of "$2") || return 1
+  awk -v key="$1" 'NF && $2 != key { print ($1 ~ /\// ? substr($1, 1, index($1, "/") - 1) : "-") }' <<<"$objects" | sort --unique
+}
+
+# An API server writes an object again, even if nothing has changed, if its key is not the present one.
+write_again() {
+  local place=(--namespace "$2")
+  if [ "$2" = - ]; then place=(); fi
+  kube "${place[@]}" get "$1" --output json | run kube "${place[@]}" replace --validate=false --filename - || true # others may change objects meanwhile
+}
+
+# write_all_with KEY RESOURCE: KEY is the API server's first one. After a failure, `stale_namespaces` have objects with another.
+write_all_with() {
+  local namespace
+  for _ in 1 2 3 4 5; do
+    stale_namespaces=$(namespaces_to_write "$@") || die "etcd cannot be read"
+    [ -n "$stale_namespaces" ] || return 0
+    say "writes $2 in $(wc -l <<<"$stale_namespaces") namespaces again with the present key"
+    for namespace in $stale_namespaces; do write_again "$2" "$namespace"; done
+  done
+  return 1
 }

@@ -1,6 +1,5 @@
 # shellcheck shell=bash
-# An API server with this master's settings, on the temporary etcd and in its network namespace. So it cannot reach the
-# cluster's etcd, a webhook or an aggregated API, and nothing can reach it.
+# An API server with this master's settings, which runs during a step.
 
 [[ -v lib_temporary_api_server ]] && return
 readonly lib_temporary_api_server=1
@@ -11,20 +10,19 @@ readonly lib_temporary_api_server=1
 . "$STEP_LIB/node/manifests.sh"
 . "$STEP_LIB/node/own-containers.sh"
 
-readonly temporary_api_url=https://127.0.0.1:6443
+temporary_api_url=https://127.0.0.1:6443
 # An API server writes while it starts, and these could refuse that.
 readonly unused_admission_plugins=MutatingAdmissionWebhook,ValidatingAdmissionWebhook,ValidatingAdmissionPolicy
 
 # Prints the lines of container_in (losses.sh).
 api_server_container() { container_in "$manifests/kube-apiserver.yaml" kube-apiserver; }
 
-# Prints the present arguments, and then those that override them. A repeated list would be added to.
+# temporary_arguments PORT: prints the present arguments, and then those that override them. A repeated list would be added to.
 temporary_arguments() {
   api_server_container | sed -n 's/^argument\t//p' \
     | awk '{ printf "%s%s", NR == 1 ? "" : /^-/ ? "\n" : "=", $0 } END { print "" }' \
-    | sed -E -e '/^--etcd-(servers|servers-overrides|cafile|certfile|keyfile)=/d' \
-      -e "/^--enable-admission-plugins=/ { s/(${unused_admission_plugins//,/|})(,|\$)//g; s/,\$//; }"
-  printf '%s\n' "--etcd-servers=$temporary_etcd_url" --bind-address=127.0.0.1 --secure-port=6443 --token-auth-file=/kubeadm-ha-tokens \
+    | sed -E "/^--enable-admission-plugins=/ { s/(${unused_admission_plugins//,/|})(,|\$)//g; s/,\$//; }"
+  printf '%s\n' --bind-address=127.0.0.1 "--secure-port=$1" --token-auth-file=/kubeadm-ha-tokens \
     "--disable-admission-plugins=$unused_admission_plugins" --shutdown-delay-duration=0s
   # The first two would write outside of the folder, and the third names a tunnel. A verbose log would have Secrets.
   printf '%s\n' --audit-log-path= --audit-webhook-config-file= --egress-selector-config-file= --v=0
@@ -32,10 +30,19 @@ temporary_arguments() {
   printf '%s\n' --watch-cache=false --etcd-compaction-interval=0
 }
 
-# start_temporary_api_server IMAGE: fails if it does not become ready. Its last errors are then in the step's log, and
-# the very last one in `last_error`.
+# start_temporary_api_server IMAGE: on the temporary etcd and in its network namespace. So it cannot reach the cluster's etcd, a
+# webhook or an aggregated API, and nothing can reach it.
 start_temporary_api_server() {
-  local path source token arguments client options=()
+  local arguments
+  arguments=$(temporary_arguments 6443 | sed -E '/^--etcd-(servers|servers-overrides|cafile|certfile|keyfile)=/d' && echo "--etcd-servers=$temporary_etcd_url")
+  temporary_network=/proc/$(process_of "$temporary_etcd")/ns/net
+  run_temporary_api_server "$1" "$arguments" --with-ns "network:$temporary_network"
+}
+
+# run_temporary_api_server IMAGE ARGUMENTS OPTION…: the options are for ctr, and put it into `temporary_network`. Fails if it does
+# not become ready. Its last errors are then in the step's log, and the very last one in `last_error`.
+run_temporary_api_server() {
+  local path source token arguments client options=("${@:3}")
   token=$(openssl rand -hex 32)
   echo "$token,kubeadm-ha,kubeadm-ha,system:masters" >"$test_folder/tokens" # no authorizer is asked about this group
   echo "Authorization: Bearer $token" >"$test_folder/authorization"
@@ -44,9 +51,8 @@ start_temporary_api_server() {
   while IFS=$'\t' read -r _ path source; do
     options+=(--mount "type=bind,src=$source,dst=$path,options=rbind:ro")
   done < <(api_server_container | grep '^mount' | sort && printf 'mount\t/kubeadm-ha-tokens\t%s\n' "$test_folder/tokens")
-  mapfile -t arguments < <(temporary_arguments)
-  temporary_network=/proc/$(process_of "$temporary_etcd")/ns/net
-  ctr --namespace k8s.io run --rm --with-ns "network:$temporary_network" --env-file "$test_folder/environment" "${options[@]}" \
+  mapfile -t arguments <<<"$2"
+  ctr --namespace k8s.io run --rm --env-file "$test_folder/environment" "${options[@]}" \
     "$1" "$temporary_api_server" "${arguments[@]}" >"$test_folder/api-server.log" 2>&1 9>&- &
   client=$!
   within 60 has_ended_or "$client" process_of "$temporary_api_server" || true

@@ -20,6 +20,8 @@ store_snapshot() {
   local sealed=$snapshots/$1.tar.gz.age.tmp recipient recipients=()
   # shellcheck disable=SC2153 # from the settings
   for recipient in $RECIPIENTS; do recipients+=(--recipient "$recipient"); done
+  # The keys of its data (steps/store-snapshots.sh).
+  [ -z "${SEALED_KEYS:-}" ] || echo "sealedKeys=$SEALED_KEYS" >>"$snapshots/$1.conf"
   tar --create --directory "$snapshots" "$1.conf" "$1.db" | gzip --fast | age --encrypt "${recipients[@]}" --output "$sealed"
   store_object "the snapshot" "$1.tar.gz.age" "$sealed"
   rm -f "$sealed"

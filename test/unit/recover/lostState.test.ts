@@ -1,11 +1,13 @@
 import { strict as assert } from "node:assert";
 import { generateKeyPairSync } from "node:crypto";
-import { readKeys } from "../../../cli/recover/keysOnHosts";
+import { basename } from "node:path";
+import { readKeys, readKeysOfSnapshots } from "../../../cli/recover/keysOnHosts";
 import { addonObjects, fieldManagers, type Ownership, ownershipOf, releasesIn } from "../../../cli/recover/ownership";
 import { checkedMembers, foundCluster, type Member } from "../../../cli/recover/ownershipCheck";
 import { earlierRecovery, recoveredState } from "../../../cli/recover/recoveredState";
-import { encryptionConfiguration } from "../../../components/hostFiles/encryptionConfiguration";
+import { encryptionConfiguration, generatedKey } from "../../../components/hostFiles/encryptionConfiguration";
 import { placesOf } from "../../../components/hostFiles/places";
+import { restoreKeyFiles } from "../../../components/hostFiles/restoreKeys";
 import { planCluster } from "../../../config/clusterPlan";
 import type { ClusterConfig } from "../../../config/schema/cluster";
 import { externalCa, hostKey, smallCluster } from "../../support/configs/examples";
@@ -184,6 +186,20 @@ describe("recover --state", () => {
                 "prod-recovered-encryption-key-1": "one",
                 "prod-recovered-encryption-key-2": "two",
             });
+        });
+
+        it("the keys of snapshots from whichever master has them", async () => {
+            const snapshotKey = Buffer.alloc(32, 7).toString("base64");
+            const retired = [generatedKey(1, "one"), generatedKey(2, "two")];
+            const filesOf = (keys: typeof retired) =>
+                Object.fromEntries(restoreKeyFiles(snapshotKey, keys).map((one) => [basename(one.path), one.content]));
+            const files = { m1: {}, m2: filesOf(retired.slice(0, 1)), m3: filesOf(retired) };
+            const masters = Object.entries(files).map(([name, own]) => ({
+                name,
+                answer: { restoreKeys: Object.keys(own) },
+            }));
+            const keys = await readKeysOfSnapshots({ ...found({}, {}), masters }, async (host) => files[host]);
+            assert.deepEqual(keys, { snapshotKey, retired });
         });
 
         it("the keys that a managed cluster has brought", async () => {
