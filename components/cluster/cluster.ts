@@ -116,7 +116,7 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     removeRevokedAgain(lost, updated.all);
     const joined = joinMasters(masters, [initialized, ...forgotten, ...updated.all]);
     etcd?.publishEndpoints(masters, joined);
-    configureSnapshotStore(run, etcd, joined);
+    configureSnapshotStore(run, etcd, joined, shared.snapshotKeys);
     encryptAgain(onMasterAfter([...joinsBeforeEncryption(run, joined.all, joined.on(on)), ...updated.all]), child);
 
     // Workers are prepared from the start, unless they have a new disk. Update the running ones in batches, while new ones join.

@@ -50,7 +50,7 @@ export interface PreviousCluster {
     changes: ChangeRecord & { ended: number };
     /** By the name of the worker. */
     paused: Map<string, PauseRecord>;
-    /** Of its steps and records, by their names. */
+    /** Of its steps, records and random keys, by their names. */
     outputs: Map<string, Record<string, unknown>>;
     /** The names of its records. */
     stashes: string[];
@@ -133,6 +133,7 @@ export function previousCluster(state: ResourceOutputs, cluster: string, id?: st
     const steps = resources.filter(({ type }) => stepTypes.includes(type));
     const commands = [...steps, ...resources.filter(({ type }) => type === "command:local:Command")];
     const stashes = new Map(resources.filter(({ type }) => type === stashType).map((one) => [one.name, one]));
+    const keys = resources.filter(({ type }) => type === "random:index/randomBytes:RandomBytes");
     const stashed = (name: string): unknown => stashes.get(name)?.outputs.input;
     const attemptOf = (step: string): number | undefined =>
         (revealed(stashed(step + attemptSuffix)) as { number?: number } | undefined)?.number;
@@ -164,7 +165,7 @@ export function previousCluster(state: ResourceOutputs, cluster: string, id?: st
                 .filter((name) => name.endsWith("-paused"))
                 .map((name) => [name.replace(/-paused$/, ""), revealed(stashed(name)) as PauseRecord]),
         ),
-        outputs: new Map([...steps, ...stashes.values()].map((one) => [one.name, one.outputs])),
+        outputs: new Map([...steps, ...stashes.values(), ...keys].map((one) => [one.name, one.outputs])),
         stashes: [...stashes.keys()],
         rollbacks: (stashed("rollbacks") as string | undefined)?.split(" ") ?? [],
         rollbackAttempts: (stashed("rollback-attempts") as RollbackAttempts | undefined) ?? { reverted: 0 },

@@ -138,7 +138,6 @@ tell_api_servers() {
 
 check_disks
 tell_facts
-check_sudo_log
 if [ "$ROLE" = load-balancer ]; then
   if [ -e /etc/kubeadm-ha/nginx.conf ]; then
     check_boot_services kubeadm-ha-load-balancer kubeadm-ha-health-check

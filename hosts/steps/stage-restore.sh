@@ -47,3 +47,4 @@ keep_replaced_data
 say "prepares etcd's data from the snapshot $SNAPSHOT"
 stage_restore "$SNAPSHOT"
 echo "keys=$(described "$SNAPSHOT" encryption)"
+echo "sealedKeys=$(described "$SNAPSHOT" sealedKeys)"

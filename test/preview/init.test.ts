@@ -130,7 +130,10 @@ describe("init", function () {
         });
         assert.match(text("Pulumi.prod.yaml"), /^# yaml-language-server: .*\n.*\nconfig:\n(.*\n)+ +# To grow/);
         assert.equal(text("known_hosts"), lineOf("m1") + lineOf("w1") + lineOf("Front"));
-        assert.equal(text(".gitignore"), "node_modules\nkubeconfig\nplan.json\nsaved.json\nstate.json\n/bundles\n");
+        assert.equal(
+            text(".gitignore"),
+            "node_modules\nkubeconfig\nkey.txt\nplan.json\nsaved.json\nstate.json\n/bundles\n",
+        );
         assert.equal(pulumi(["stack", "--show-name"]).stdout, "prod\n");
 
         const written = files();
