@@ -1,3 +1,4 @@
+import { kindOf } from "../../components/pulumi/resourceNames";
 import { isKept } from "./nodeFate";
 import { isStep, type Part } from "./part";
 import type { PlannedResource } from "./plan";
@@ -65,7 +66,8 @@ function verb({ operation, retained }: PlannedResource): string {
 
 /** Returns a step's name without the node's name. A key, a request and a certificate are all called "certificate". */
 function shortName({ types, name }: PlannedResource, node: string): string {
-    if (types.at(-1)?.startsWith("tls:") || types.at(-1) === "command:local:Command") {
+    const isSigner = types.at(-1) === "command:local:Command" && !kindOf(name, node);
+    if (types.at(-1)?.startsWith("tls:") || isSigner) {
         return "certificate";
     }
     return name.startsWith(`${node}-`) ? name.slice(node.length + 1) : name;

@@ -12,6 +12,12 @@ export interface CiSetUp {
     advice: string[];
 }
 
+/** A branch can edit the workflow, so only the repository's settings can keep the secrets from it. */
+const protection: Record<CiSystem, string> = {
+    github: "and give it required reviewers",
+    gitlab: "and protect it, so that only maintainers can start the job",
+};
+
 /** Plans the workflow that previews a stack of the project in the current folder. */
 export function ciSetUp(
     system: CiSystem,
@@ -39,7 +45,7 @@ export function ciSetUp(
     const advice = [
         present !== undefined && `${file} exists, and stays as it is. To get a new one, delete it first.`,
         needsInclude && !pipeline.includes(path) && `Add this to .gitlab-ci.yml: include: [{ local: ${path} }]`,
-        `In the settings of your repository, give ${file} ${new Intl.ListFormat("en-GB").format(needed)} (docs/ci.md).`,
+        `In the settings of your repository, create the environment ${name}, ${protection[system]}. Give only that environment ${new Intl.ListFormat("en-GB").format(needed)} (docs/ci.md).`,
         backend.url.startsWith("file:") &&
             `Warning: the state is in a folder of this machine (${backend.url}). CI needs a backend that it can reach, such as S3 or Pulumi Cloud.`,
         isOutside(source, root) &&

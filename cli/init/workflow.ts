@@ -9,7 +9,7 @@ export type CiSystem = "github" | "gitlab";
 export interface WorkflowFacts {
     /** As for --stack. */
     stack: string;
-    /** Of the workflow and its job. */
+    /** Of the workflow, its job and its environment. */
     name: string;
     /** The project's path in its Git repository; empty at the top. */
     folder: string;
@@ -28,7 +28,7 @@ export function workflowText(system: CiSystem, facts: WorkflowFacts): string {
         .replace(/^( *)preview:$/m, `$1${facts.name}:`)
         .replaceAll("--stack prod", `--stack ${facts.stack}`)
         .replace(/(npm ci --ignore-scripts) # from a Git URL: (.*)/, facts.isFromGit ? "$2" : "$1")
-        .replace(/(variables of the project:) .*/, `$1 ${facts.variables.join(", ")}.`);
+        .replace(/(variables of the environment:) .*/, `$1 ${facts.variables.join(", ")}.`);
     const workflow = parseDocument(example);
     (system === "github" ? fitGithub : fitGitlab)(workflow, facts);
     return workflow.toString({ lineWidth: 0, flowCollectionPadding: false });
@@ -39,6 +39,7 @@ function fitGithub(workflow: Document, { name, folder, variables }: WorkflowFact
     const steps = (job.get("steps") as YAMLSeq<YAMLMap>).items;
     const env = steps.find((step) => step.get("id") === "preview")?.get("env") as YAMLMap;
     workflow.set("name", name);
+    job.setIn(["environment", "name"], name);
     workflow.setIn(["concurrency", "group"], `${name}-\${{ github.event.pull_request.number }}`);
     env.delete("PULUMI_BACKEND_URL");
     env.delete("PULUMI_CONFIG_PASSPHRASE");
@@ -53,6 +54,7 @@ function fitGithub(workflow: Document, { name, folder, variables }: WorkflowFact
 }
 
 function fitGitlab(workflow: Document, { name, folder }: WorkflowFacts): void {
+    workflow.setIn([name, "environment", "name"], name);
     if (folder) {
         const script = workflow.getIn([name, "before_script"]) as YAMLSeq;
         script.items.unshift(`cd './${folder.replaceAll("'", "'\\''")}'`);

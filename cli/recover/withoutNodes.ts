@@ -107,6 +107,12 @@ function without(
             .filter((one) => isInCluster(one) && isDropped(one, byUrn.get(one.parent ?? "")?.type ?? ""))
             .map(({ urn }) => urn),
     );
+    // Without its join, the guard of a machine could never be deleted.
+    for (const { urn, deletedWith = "" } of resources) {
+        if (urn.endsWith("-machine-guard") && dropped.has(deletedWith)) {
+            dropped.add(urn);
+        }
+    }
     const left = (urns: string[]) => urns.filter((urn) => !dropped.has(urn));
     state.deployment.resources = resources
         .filter(({ urn }) => !dropped.has(urn))

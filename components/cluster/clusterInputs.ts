@@ -28,6 +28,8 @@ export interface KubeadmClusterArgs extends ClusterConfig, SshSecrets {
     masterCount?: number;
     /** Resources that a host needs, such as its machine, by the host's name. `KubeadmCluster.create` finds them itself. */
     machines?: Record<string, pulumi.Resource[]>;
+    /** Those of `machines` that stand for the host's machine, unlike a bastion. Only `KubeadmCluster.create` sets it. Default: all. */
+    ownMachines?: Record<string, pulumi.Resource[]>;
     /** What `recover --state` has written to the state. `KubeadmCluster.create` reads it itself. */
     recovered?: RecoveredValues;
     /** Paths of the settings that this preview does not know. Only `KubeadmCluster.create` sets it. */
@@ -43,6 +45,8 @@ export interface ClusterInputs extends Pick<KubeadmClusterArgs, "unknown" | "etc
     access: SshAccess;
     /** Resources that each host comes from, by its name. */
     sources: Map<string, pulumi.Resource[]>;
+    /** Those of them that stand for its machine. */
+    ownSources: Map<string, pulumi.Resource[]>;
     recovery?: Recovery;
     /** That of the pod network, if it has one. */
     manifest?: NetworkManifest;
@@ -63,7 +67,7 @@ export function factsForPlan({ access }: ClusterInputs): pulumi.Inputs {
 
 /** Registers nothing. @throws ConfigError */
 export function readInputs(name: string, args: KubeadmClusterArgs): ClusterInputs {
-    const { masterCount, machines, unknown, recovered, etcdClientKey, s3SecretAccessKey, ...rest } = args;
+    const { masterCount, machines, ownMachines, unknown, recovered, etcdClientKey, s3SecretAccessKey, ...rest } = args;
     const { sshPrivateKey, sshPrivateKeyPassword, sudoPassword, sudoPasswords, ...config } = rest;
     const recovery = recovered && new Recovery(name, recovered);
     const planned = loggingRequests(authenticating(refusingRevokedNodes(planCluster(config, masterCount, name))));
@@ -82,6 +86,7 @@ export function readInputs(name: string, args: KubeadmClusterArgs): ClusterInput
         runner,
         access,
         sources: new Map(Object.entries(machines ?? {})),
+        ownSources: new Map(Object.entries({ ...machines, ...ownMachines })),
         unknown,
         recovery,
         etcdClientKey,

@@ -41,12 +41,31 @@ export async function knownAddresses(args: LateClusterArgs): Promise<{ known: Ku
     }
     addIpv6StandIns(known as Partial<ClusterConfig>, reader.unknown);
     return {
-        known: { ...(known as unknown as ClusterConfig), machines: { ...reader.machinesOf(known), ...machines } },
+        known: {
+            ...(known as unknown as ClusterConfig),
+            machines: { ...byHost(known, (host, pool) => reader.resourcesOf(host, pool)), ...machines },
+            ownMachines: { ...byHost(known, (host) => reader.ownResourcesOf(host)), ...machines },
+        },
         unknown: reader.unknown,
     };
 }
 
-type Machines = NonNullable<KubeadmClusterArgs["machines"]>;
+/** Finds resources for each host, by its name. Other mistakes in the hosts are found later. */
+function byHost(
+    { loadBalancer, masters, workers, loadBalancers, etcd }: Record<string, unknown>,
+    find: (path: string, pool: unknown) => pulumi.Resource[],
+): Record<string, pulumi.Resource[]> {
+    const lists = { masters, workers, loadBalancers, "etcd.hosts": isTree(etcd) ? etcd.hosts : undefined };
+    const hosts: [path: string, host: unknown][] = [
+        ["loadBalancer", { name: "lb", ...(loadBalancer as object) }],
+        ...Object.entries(lists).flatMap(([path, list]) =>
+            Array.isArray(list) ? list.map((host, index): [string, unknown] => [`${path}[${index}]`, host]) : [],
+        ),
+    ];
+    return Object.fromEntries(
+        hosts.map(([path, host]) => [isTree(host) ? String(host.name) : "", find(path, isTree(host) && host.pool)]),
+    );
+}
 
 /** Reads settings, and remembers which ones are not known, and where the others are from. */
 class Reader {
@@ -86,30 +105,24 @@ class Reader {
         return isTree(value) ? this.readTree(value, path) : value;
     }
 
-    /** The resources that each host is from, by its name. Other mistakes in the hosts are found later. */
-    machinesOf({ loadBalancer, masters, workers, loadBalancers, etcd }: Record<string, unknown>): Machines {
-        const lists = { masters, workers, loadBalancers, "etcd.hosts": isTree(etcd) ? etcd.hosts : undefined };
-        const hosts: [path: string, host: unknown][] = [
-            ["loadBalancer", { name: "lb", ...(loadBalancer as object) }],
-            ...Object.entries(lists).flatMap(([path, list]) =>
-                Array.isArray(list) ? list.map((host, index): [string, unknown] => [`${path}[${index}]`, host]) : [],
-            ),
-        ];
-        return Object.fromEntries(
-            hosts.map(([path, host]) => [
-                isTree(host) ? String(host.name) : "",
-                this.resourcesOf(path, isTree(host) && host.pool),
-            ]),
-        );
-    }
-
     /** @param host path of a host. An Output can be a part of it, contain it, or be common to its pool or to all hosts. */
-    private resourcesOf(host: string, pool: unknown): pulumi.Resource[] {
+    resourcesOf(host: string, pool: unknown): pulumi.Resource[] {
         const places = [host, "ssh", ...(pool ? [`pools.${pool}.ssh`] : [])];
         const sources = [...this.sources].filter(([path]) =>
             places.some((place) => path.startsWith(`${place}.`) || place.startsWith(path)),
         );
         return [...new Set(sources.flatMap(([, resources]) => resources))];
+    }
+
+    /** Those that stand for the host's machine: the resources of its `instance`, or else of its addresses and its key. */
+    ownResourcesOf(host: string): pulumi.Resource[] {
+        const at = (paths: string[]): pulumi.Resource[] => paths.flatMap((path) => this.sources.get(path) ?? []);
+        const choices = [
+            at([`${host}.instance`]),
+            at(["host", "nodeIp", "providerId", "hostKey"].map((setting) => `${host}.${setting}`)),
+            at([...this.sources.keys()].filter((path) => host.startsWith(path))),
+        ];
+        return [...new Set(choices.find((resources) => resources.length > 0))];
     }
 
     private async readTree(tree: object, path: string): Promise<object> {

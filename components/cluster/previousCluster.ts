@@ -46,6 +46,8 @@ export interface PreviousCluster {
     applied?: AppliedConfig;
     /** By the name of the host. */
     machines: Map<string, MachineRecord>;
+    /** By the name of a master or etcd host: the IDs of the resources that stand for its machine, by TYPE::NAME. */
+    machineIds: Map<string, Record<string, string>>;
     /** Of the last run that has changed a host, and the number of the last such run that got to its end. */
     changes: ChangeRecord & { ended: number };
     /** By the name of the worker. */
@@ -151,7 +153,8 @@ export function previousCluster(state: ResourceOutputs, cluster: string, id?: st
         isDecrypted: encryptionPhase.endsWith("-decrypt"),
         endpoint: outputs.endpoint as string | undefined,
         applied: outputs.applied as AppliedConfig | undefined,
-        machines: machinesOf(resources),
+        machines: recordsOf(resources, "machine"),
+        machineIds: recordsOf(resources, "machine-ids"),
         changes: {
             attempt: 0,
             leaving: [],
@@ -242,9 +245,10 @@ function hostsOf(steps: Resource[]): Pick<PreviousCluster, "hosts" | "joined"> {
     return { hosts, joined: new Set(joined) };
 }
 
-function machinesOf(resources: Resource[]): Map<string, MachineRecord> {
-    const records = resources.filter(({ type, name }) => type === stashType && name.endsWith("-machine"));
-    return new Map(records.map(({ name, outputs }) => [name.replace(/-machine$/, ""), outputs.input as MachineRecord]));
+/** By the name of the host. */
+function recordsOf<Value>(resources: Resource[], kind: Kind): Map<string, Value> {
+    const records = resources.filter(({ type, name }) => type === stashType && name.endsWith(`-${kind}`));
+    return new Map(records.map(({ name, outputs }) => [name.slice(0, -kind.length - 1), outputs.input as Value]));
 }
 
 function networkOf(resources: Resource[]): NetworkPart[] {

@@ -8,6 +8,7 @@ import { waitForSshd } from "../ssh/firstContact";
 import type { Host } from "../ssh/host";
 import { unknownText } from "../ssh/projectFiles";
 import type { SshAccess } from "../ssh/sshAccess";
+import { guardMachine } from "./machineGuard";
 import { isBooting, type MachineFacts, nextRecord } from "./machineRecord";
 
 /** The machine of a host that has an `instance`, comes from other resources, or is trusted on first use. */
@@ -16,12 +17,14 @@ export class Machine {
     readonly rebuilds: pulumi.Output<number>;
     readonly isBooting: Promise<boolean>;
 
+    /** @param guarded the resources that stand for the machine; only for a master or etcd host that comes from resources */
     constructor(
         private readonly cluster: string,
         private readonly name: string,
         private readonly facts: Promise<MachineFacts>,
         private readonly access: SshAccess,
         private readonly work: ProgramWork,
+        private readonly guarded?: pulumi.Resource[],
     ) {
         this.rebuilds = pulumi.output(facts.then((known) => nextRecord(known).rebuilds));
         this.isBooting = work.start(facts.then(isBooting));
@@ -37,10 +40,14 @@ export class Machine {
         return pulumi.all([this.rebuilds, saved.urn, this.booted(parent)]).apply(([rebuilds]) => rebuilds);
     }
 
-    /** Asks the host whether it still has its node, whenever the machine has changed. */
+    /** Guards the machine from now on, and asks the host whether it still has its node, whenever the machine has changed. */
     check(host: Host, joined: pulumi.Resource, parent: pulumi.Resource): void {
         const command = this.facts.then((facts) => checkCommand(facts));
         host.ask("check-machine", command, { parent, dependsOn: joined });
+        if (this.guarded) {
+            const { cluster, name, guarded, facts } = this;
+            guardMachine({ cluster, host: name, resources: guarded, facts, joined }, parent);
+        }
     }
 
     private async input(): Promise<unknown> {

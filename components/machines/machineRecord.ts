@@ -1,7 +1,7 @@
 import type { Role } from "../hostFiles/hostSettings";
 import { shortDigest } from "../hostFiles/shortDigest";
 
-/** Stands for an `instance` or a `providerId` in a preview. */
+/** Stands for an `instance`, a `providerId` or a resource's ID in a preview. */
 export const notKnown = "not-known-yet";
 
 /** What the state keeps about a host's machine. It is saved before any step, so a run that stops forgets nothing. */
@@ -31,6 +31,12 @@ export interface MachineFacts extends Pick<MachineRecord, "instance" | "resource
     resourcesBefore?: string;
     /** Those of its sources that existed before this run, with other outputs. */
     changedSources?: string[];
+    /** Those of its sources that stand for its machine, unlike a bastion. */
+    ownSources?: string[];
+    /** The ID of each source, or `notKnown`. */
+    ids?: Record<string, string>;
+    /** Those of its own sources, as the last run has recorded them for a master or etcd host. */
+    formerIds?: Record<string, string>;
     isPrepared: boolean;
     /** Whether the host has joined, or is set up as a load balancer. */
     isInUse: boolean;

@@ -3,19 +3,34 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ResourceOutputs } from "../pulumi/lastOutputs";
 import { resolved } from "../pulumi/resolved";
 import { parseUrn } from "../pulumi/urn";
-import type { MachineFacts } from "./machineRecord";
+import { type MachineFacts, notKnown } from "./machineRecord";
 
-/** Digests of the outputs of these resources, now and before this run. */
+/** What the engine has of a resource in this run. */
+interface PresentResource {
+    /** Empty for a component, and if a preview creates the resource. */
+    id?: string;
+    /** Empty for a component. */
+    provider?: string;
+    state?: unknown;
+}
+
+/**
+ * The IDs of these resources, and digests of their outputs, now and before this run.
+ * @param own those that stand for the machine
+ */
 export async function resourceDigests(
     resources: pulumi.Resource[],
+    own: pulumi.Resource[],
     state: ResourceOutputs,
-): Promise<Pick<MachineFacts, "resources" | "resourcesBefore" | "sources" | "changedSources">> {
-    // A component registers its outputs at any time.
-    const custom = resources.filter((resource) => !pulumi.ComponentResource.isInstance(resource));
-    const urns = [...new Set(await Promise.all(custom.map(({ urn }) => resolved(urn))))];
+): Promise<Pick<MachineFacts, "resources" | "resourcesBefore" | "sources" | "changedSources" | "ownSources" | "ids">> {
+    const urns = await urnsOf(resources);
     const before = urns.map((urn) => state[urn]?.outputs);
     // An engine may not return a resource that is only read.
-    const now = await Promise.all(urns.map((urn, index) => presentOutputs(urn).catch(() => before[index])));
+    const present = await Promise.all(
+        urns.map((urn, index) => presentResource(urn).catch((): PresentResource => ({ state: before[index] }))),
+    );
+    const now = present.map((one) => one.state);
+    const ids = present.map(({ id, provider }, index) => [sourceOf(urns[index]), id || (provider && notKnown)]);
     const changed = urns.filter((_, index) => before[index] && digestOf([now[index]]) !== digestOf([before[index]]));
     return urns.length === 0
         ? {}
@@ -24,7 +39,15 @@ export async function resourceDigests(
               resourcesBefore: digestOf(before),
               sources: urns.map(sourceOf).sort(),
               changedSources: changed.map(sourceOf),
+              ownSources: (await urnsOf(own)).map(sourceOf),
+              ids: Object.fromEntries(ids.filter(([, id]) => id)),
           };
+}
+
+async function urnsOf(resources: pulumi.Resource[]): Promise<string[]> {
+    // A component registers its outputs at any time.
+    const custom = resources.filter((resource) => !pulumi.ComponentResource.isInstance(resource));
+    return [...new Set(await Promise.all(custom.map(({ urn }) => resolved(urn))))];
 }
 
 /** Without the names of the stack and the project, which can change. */
@@ -34,8 +57,8 @@ function sourceOf(urn: string): string {
 }
 
 /** Asks the engine, because a program in another language passes only URNs. Source: Pulumi's pkg/resource/deploy/builtins.go */
-async function presentOutputs(urn: string): Promise<unknown> {
-    return (await pulumi.runtime.invoke("pulumi:pulumi:getResource", { urn })).state;
+function presentResource(urn: string): Promise<PresentResource> {
+    return pulumi.runtime.invoke("pulumi:pulumi:getResource", { urn });
 }
 
 function digestOf(outputs: unknown[]): string {

@@ -13,6 +13,7 @@ permissions:
 
 jobs:
   drift:
+    environment: drift # keep the secrets only there, and limit it to your protected default branch
     runs-on: self-hosted # must reach the hosts over SSH, and the endpoint
     timeout-minutes: 30
     steps:

@@ -1,6 +1,7 @@
 # Looks for changes by hand on the hosts, and fails if there are any, or if `pulumi up` has something else to do. Needs
 # `drift: true` in the configuration of the stack (docs/operations/status.md), and the login key in the stack (docs/ci.md).
-# Copy this job to .gitlab-ci.yml, and create a pipeline schedule that runs it every night; "prod" is the stack's name.
+# Copy this job to .gitlab-ci.yml, and create a pipeline schedule that runs it every night on a protected branch;
+# "prod" is the stack's name.
 drift:
   image: node:22.24.0
   tags: [on-premises] # a runner that reaches the hosts over SSH, and the endpoint
@@ -8,7 +9,7 @@ drift:
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   variables:
-    # Masked CI/CD variables of the project: PULUMI_CONFIG_PASSPHRASE, and PULUMI_BACKEND_URL or PULUMI_ACCESS_TOKEN.
+    # Masked and protected CI/CD variables: PULUMI_CONFIG_PASSPHRASE, and PULUMI_BACKEND_URL or PULUMI_ACCESS_TOKEN.
     PULUMI_VERSION: 3.279.0
   before_script:
     - curl -fsSL "https://get.pulumi.com/releases/sdk/pulumi-v$PULUMI_VERSION-linux-x64.tar.gz" | tar -xzC /opt

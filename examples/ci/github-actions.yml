@@ -20,6 +20,9 @@ jobs:
   preview:
     # A fork gets no secrets. GitHub treats a skipped job as passed: preview a fork's change on your own branch.
     if: github.event.pull_request.head.repo.full_name == github.repository
+    # Keep the secrets only in this environment, and give it required reviewers: the job runs the pull request's code.
+    environment:
+      name: preview
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     steps:

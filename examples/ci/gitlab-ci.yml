@@ -16,8 +16,13 @@ preview:
   rules:
     # Not for forks: their code must not get the passphrase.
     - if: $CI_PIPELINE_SOURCE == "merge_request_event" && $CI_MERGE_REQUEST_SOURCE_PROJECT_ID == $CI_PROJECT_ID
+      when: manual
+      allow_failure: false
+  # Protect this environment, and limit the variables' scope to it: the job runs the merge request's code.
+  environment:
+    name: preview
   variables:
-    # Masked CI/CD variables of the project: PULUMI_CONFIG_PASSPHRASE, and PULUMI_BACKEND_URL or PULUMI_ACCESS_TOKEN.
+    # Masked CI/CD variables of the environment: PULUMI_CONFIG_PASSPHRASE, and PULUMI_BACKEND_URL or PULUMI_ACCESS_TOKEN.
     PULUMI_VERSION: 3.279.0
     PULUMI_K8S_CLIENT_TIMEOUT: "2" # gives up on an unreachable API server after 2 seconds
   before_script:

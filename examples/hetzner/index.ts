@@ -1,33 +1,74 @@
 import * as hcloud from "@pulumi/hcloud";
 import * as pulumi from "@pulumi/pulumi";
-import { KubeadmCluster, type LateClusterArgs } from "kubeadm-ha";
+import * as tls from "@pulumi/tls";
+import { KubeadmCluster } from "kubeadm-ha";
 
-type Host = LateClusterArgs["masters"][number];
+interface Machine {
+    name: string;
+    host: pulumi.Output<string>;
+    nodeIp: pulumi.Output<string>;
+    hostKey: pulumi.Output<string>;
+    instance: pulumi.Output<string>;
+}
 
 // Change both together: new nodes join, then the old ones leave.
 const generation = 1;
 const nodeImage = "debian-13";
 
-/** The servers use their public addresses. Add a firewall that lets only them and you in (docs/firewall.md). */
-function machine(name: string, image: string): Host {
+// The range from which you reach SSH and the API: pulumi config set adminRange 203.0.113.7/32
+const adminRange = new pulumi.Config().require("adminRange");
+
+// It admits nothing else at the public addresses. The hosts talk over the private network, which Hetzner does not filter.
+const firewall = new hcloud.Firewall("prod", {
+    rules: ["22", "6443"].map((port) => ({ direction: "in", protocol: "tcp", port, sourceIps: [adminRange] })),
+});
+const network = new hcloud.Network("prod", { ipRange: "10.0.0.0/24" });
+const subnet = new hcloud.NetworkSubnet("prod", {
+    networkId: network.id.apply(Number),
+    type: "cloud",
+    networkZone: "eu-central",
+    ipRange: network.ipRange,
+});
+
+/**
+ * Creates a server. cloud-init installs its host key, so the first connection can already check it. Keep pods away from
+ * the metadata service (169.254.169.254): it has the private key.
+ */
+function machine(name: string, image: string): Machine {
+    const key = new tls.PrivateKey(`${name}-host-key`, { algorithm: "ED25519" });
+    const hostKey = key.publicKeyOpenssh.apply((line) => line.trim());
     const server = new hcloud.Server(
         name,
-        { name, image, serverType: "cx23", location: "fsn1", sshKeys: ["ops"] },
+        {
+            name,
+            image,
+            serverType: "cx23",
+            location: "fsn1",
+            sshKeys: ["ops"],
+            firewallIds: [firewall.id.apply(Number)],
+            networks: [{ subnetId: subnet.id, aliasIps: [] }],
+            userData: pulumi
+                .jsonStringify({ ssh_keys: { ed25519_private: key.privateKeyOpenssh, ed25519_public: hostKey } })
+                .apply((config) => `#cloud-config\n${config}`),
+        },
         // A change of these would switch off or replace all servers at once. It takes effect with the next generation.
-        { deleteBeforeReplace: true, ignoreChanges: ["serverType", "sshKeys"] },
+        { deleteBeforeReplace: true, ignoreChanges: ["serverType", "sshKeys", "userData"] },
     );
-    return { name, host: server.ipv4Address, instance: pulumi.interpolate`${server.id}/${image}` };
+    const nodeIp = server.networks.apply((networks) => networks?.[0].ip as string);
+    return { name, host: server.ipv4Address, nodeIp, hostKey, instance: pulumi.interpolate`${server.id}/${image}` };
 }
 
-const node = (name: string): Host => machine(`${name}-g${generation}`, nodeImage);
+const node = (name: string): Machine => machine(`${name}-g${generation}`, nodeImage);
 
 export = async (): Promise<pulumi.Inputs> => {
+    const { nodeIp: privateIp, ...loadBalancer } = machine("lb", "debian-13");
     const { kubeconfig } = await KubeadmCluster.create("prod", {
         kubernetesVersion: "1.37.2",
         protect: true,
         runner: "command",
-        ssh: { hostKeys: "firstUse" },
-        loadBalancer: machine("lb", "debian-13"),
+        loadBalancer,
+        endpoint: pulumi.interpolate`${privateIp}:6443`,
+        clientAccess: { endpoint: pulumi.interpolate`${loadBalancer.host}:6443` },
         masters: ["m1", "m2", "m3"].map(node),
         workers: ["w1", "w2"].map(node),
         encryption: {},

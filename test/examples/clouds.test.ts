@@ -13,7 +13,7 @@ import { makeProject } from "../support/engine/projects";
 const onMocks = `
 const { output, runtime } = require("@pulumi/pulumi");
 const { KubeadmCluster } = require("kubeadm-ha");
-const plan = { names: [], machines: {} };
+const plan = { names: [], machines: {}, inputs: {} };
 let count = 0;
 const hostKey = (name) => {
     const bytes = require("node:crypto").createHash("sha256").update(name).digest();
@@ -22,18 +22,22 @@ const hostKey = (name) => {
 };
 const newResource = ({ type, name, inputs }) => {
     plan.names.push(name);
-    const ofHetzner = type.startsWith("hcloud:") && { ipv4Address: "192.0.2." + ++count };
+    plan.inputs[type] = inputs;
+    const ofHetzner = type.startsWith("hcloud:") && {
+        ipv4Address: "192.0.2." + ++count,
+        networks: [{ ip: "10.0.0." + count }],
+    };
     const ofProxmox = type.startsWith("proxmoxve:") && { networkDevices: [{ macAddress: process.env.MAC }] };
     const ofOpenstack = type.startsWith("openstack:") && { accessIpV4: "192.0.2." + ++count };
     const ofHostKey = name.endsWith("-host-key") && hostKey(name);
-    return { id: name, state: { ...inputs, ...ofHetzner, ...ofProxmox, ...ofOpenstack, ...ofHostKey } };
+    return { id: ofHetzner ? String(count) : name, state: { ...inputs, ...ofHetzner, ...ofProxmox, ...ofOpenstack, ...ofHostKey } };
 };
 const create = KubeadmCluster.create.bind(KubeadmCluster);
 KubeadmCluster.create = (name, args) => {
     output([args.loadBalancer, ...args.masters, ...args.workers]).apply((hosts) => (plan.hosts = hosts));
     return create(name, args);
 };
-runtime.setAllConfig({ "example:publicKey": "ssh-ed25519 AAAA" });
+runtime.setAllConfig({ "example:publicKey": "ssh-ed25519 AAAA", "example:adminRange": "203.0.113.7/32" });
 const program = async () => {
     runtime.registerStackTransformation(({ type, name, props, opts }) => {
         if (/^(hcloud|openstack|proxmoxve):/.test(type)) {
@@ -51,8 +55,10 @@ interface Plan {
     names: string[];
     /** `compared`: the inputs whose change the engine applies to an existing machine. */
     machines: Record<string, { inputs: object; compared: object }>;
+    /** Of the last resource of each type. */
+    inputs: Record<string, Record<string, unknown>>;
     /** The load balancer is first. */
-    hosts: { host: string; instance: string }[];
+    hosts: { host: string; instance: string; nodeIp?: string; hostKey?: string }[];
 }
 
 /** Edits that stop or replace a machine if the provider sees them. */
@@ -116,6 +122,22 @@ for (const name of Object.keys(edits)) {
                     assert.notDeepEqual(machines[machine].inputs, first.machines[machine].inputs);
                     assert.deepEqual(machines[machine].compared, first.machines[machine].compared);
                 }
+            });
+        }
+
+        if (name === "hetzner") {
+            it("admits only the administrators at the public addresses, and knows each host key in advance", () => {
+                const { rules } = first.inputs["hcloud:index/firewall:Firewall"];
+                const rule = { direction: "in", protocol: "tcp", sourceIps: ["203.0.113.7/32"] };
+                assert.deepEqual(
+                    rules,
+                    ["22", "6443"].map((port) => ({ ...rule, port })),
+                );
+                const server = first.inputs["hcloud:index/server:Server"];
+                assert.equal((server.firewallIds as number[]).filter(Number.isInteger).length, 1);
+                assert.ok(first.hosts.slice(1).every(({ nodeIp }) => nodeIp?.startsWith("10.0.0.")));
+                assert.equal(new Set(first.hosts.map(({ hostKey }) => hostKey)).size, 6);
+                assert.ok(first.hosts.some(({ hostKey }) => JSON.stringify(server.userData).includes(hostKey)));
             });
         }
 

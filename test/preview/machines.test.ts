@@ -1,4 +1,5 @@
 import { strict as assert } from "node:assert";
+import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { judgePlan } from "../../cli/checkPlan/judgement";
@@ -27,7 +28,7 @@ describe("machines in the same program", function () {
         write("failing", "");
         write("volumes", volumeList(["w1"], ["w2"]));
         changeMachines({});
-        change({ ...cluster.config({}, ["m1"]), runner });
+        change({ ...cluster.config({}, ["m1"]), runner, protect: false });
         up();
     });
     after(() => cluster?.remove());
@@ -42,6 +43,32 @@ describe("machines in the same program", function () {
         assert.doesNotMatch(up(/m1 has lost its node/).ran, /join|found/);
         write("127.0.0.11", "");
         up();
+    });
+
+    it("keeps the machine of a master whose provider deletes first, also without a preview", () => {
+        changeMachines({ m1: "b" }, { replacement: "deletes first" });
+        assert.equal(up(/This run would delete the machine of m1/).ran, "");
+        const preview = cluster.stack.pulumi(["preview"]);
+        assert.ok(preview.status !== 0 && /The machine of m1 \(m1\) is replaced/.test(preview.output), preview.output);
+    });
+
+    it("keeps it if the program drops it", () => {
+        changeMachines({ m1: "a" }, { resources: { m1: null } });
+        assert.equal(up(/The machine of m1 \(m1\) is replaced, or the host no longer comes from/).ran, "");
+    });
+
+    it("keeps it if its provider creates first, and has a way back", () => {
+        changeMachines({ m1: "b" }, { replacement: "creates first", resources: {} });
+        const before = machineOfM1();
+        assert.equal(up(/The machine of m1 \(m1\) is replaced/).ran, "11 created\n");
+        changeMachines({ m1: "a" });
+        assert.equal(up(/The machine of m1 \(m1\) is replaced/).ran, "11 created\n");
+        const script = join(__dirname, "../../examples/machines/keep-old-machines.js");
+        const input = cluster.stack.export();
+        cluster.stack.import(execFileSync("node", [script], { input, encoding: "utf8", stdio: "pipe" }));
+        assert.equal(up().ran, "11 deleted\n11 deleted\n");
+        assert.deepEqual(machineOfM1(), before);
+        write("127.0.0.11", ""); // all three machines had the same stand-in for their disks
     });
 
     for (const [replacement, image] of [
@@ -115,6 +142,17 @@ describe("machines in the same program", function () {
         assert.doesNotMatch(ran, /leave|release|reset|deleted/);
         assert.doesNotMatch(output, /integrity/);
     });
+
+    it("is destroyed without the program, each host before its machine", () => {
+        write("ran", "");
+        cluster.stack.destroyOrThrow();
+        assert.match(read("ran"), /14 reset.*14 deleted/s);
+    });
+
+    function machineOfM1(): string[] {
+        const { resources } = JSON.parse(cluster.stack.export()).deployment;
+        return resources.filter(({ urn }) => urn.endsWith("::m1")).map(({ id }) => id);
+    }
 
     function change(changes) {
         settings = { ...settings, ...changes };

@@ -22,6 +22,7 @@ import { checkBroughtKeys, checkManagedAdoption } from "./managedAdoption";
 import { checkMasterReplacement } from "./masterReplacement";
 import { checkPausedDrains, pauseMessages, pauseRecords, refuseMissedChanges } from "./pausedWorkers";
 import { checkRecord } from "./record";
+import { replacementRefusals } from "./replacedMachines";
 import { reusedMachines } from "./reusedMachines";
 import { checkRollback } from "./rollback";
 import { adviceForNewCluster, endpointMessages, summary } from "./summary";
@@ -43,6 +44,10 @@ export async function checkAgainstState(run: Run, last: LastState): Promise<Find
     const broughtKeys = checkBroughtKeys(inputs, previous);
     const upgrade = checkVersion(plan, previous);
     const machines = await readMachines(inputs, previous, state);
+    const replaced = replacementRefusals(plan, previous, machines);
+    if (replaced.length > 0) {
+        throw new pulumi.RunError(replaced.join("\n"));
+    }
     if (inputs.recovery?.isPending && pausedWorkers(plan).length > 0) {
         throw new pulumi.RunError(noPauseInRecovery);
     }

@@ -7,7 +7,7 @@ import { batchSize } from "../upgradeOrder";
 /** Ends each warning about machines and their data. */
 export const seeMachines = "See docs/machines.md";
 
-const newMachines =
+export const newMachines =
     "give both the host and its machine's Pulumi resource a new name, and a new address if you set one, so that the new machine is created beside the old one";
 
 /** Why a preview must fail if hosts are renamed on their machines. */

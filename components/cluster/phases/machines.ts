@@ -21,9 +21,11 @@ export function createMachines(run: Run): Map<string, Machine> {
         ),
     );
     return new Map(
-        hostsWithMachines(inputs).map(({ name }, index) => {
+        hostsWithMachines(inputs).map(({ name, role }, index) => {
             const facts = run.afterChecks(({ machines }) => machines[index]);
-            return [name, new Machine(inputs.name, name, facts, inputs.access, work)];
+            const isGuarded = (role === "master" || role === "etcd") && inputs.sources.get(name)?.length;
+            const guarded = isGuarded ? inputs.ownSources.get(name) : undefined;
+            return [name, new Machine(inputs.name, name, facts, inputs.access, work, guarded)];
         }),
     );
 }

@@ -5,6 +5,8 @@ import type { TestStack } from "./stack";
 interface MachineOptions {
     withInstance?: boolean;
     replacement?: string;
+    /** Names of the machines' resources, by host; null for none. Default: the host's name. */
+    resources?: Record<string, string | null>;
     /** Adds a resource that comes after the cluster, and fails. */
     withFailingApplication?: boolean;
 }

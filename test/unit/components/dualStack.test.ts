@@ -88,7 +88,7 @@ describe("a dual-stack cluster", () => {
         const nodeIp = pulumi.runtime.unknownValue;
         const { masters, workers = [], ...rest } = dualStackCluster();
         const late = { ...rest, masters: [{ ...masters[0], nodeIp }], workers: [{ ...workers[0], nodeIp }] };
-        const { machines: _, ...known } = (await knownAddresses(late)).known;
+        const { machines: _, ownMachines: __, ...known } = (await knownAddresses(late)).known;
         assert.match(String(planCluster(known as ClusterConfig).workers[0].nodeIp), /^198\.18\.[\d.]+,2001:2::\d$/);
     });
 

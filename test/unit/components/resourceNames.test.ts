@@ -67,7 +67,7 @@ describe("names of a host's resources", () => {
         }
     });
 
-    it("are all in the table, which has no others except those that need a state", () => {
+    it("are all in the table, which has no others except those that need a state or a machine", () => {
         const names = namesOfHosts(Object.values(states).flat(), [...stepTypes, hostStateType, stashType]);
         assert.deepEqual(
             names.filter((name) => !kindOf(name, nodeOf(name))),
@@ -77,7 +77,7 @@ describe("names of a host's resources", () => {
         const found = names.map((name) => kindOf(name, nodeOf(name)));
         assert.deepEqual(
             kinds.all.filter((kind) => !found.includes(kind)),
-            ["forget-former", "rejoin", "paused", "removals", "leave"],
+            ["forget-former", "rejoin", "machine-ids", "machine-guard", "paused", "removals", "leave"],
         );
     });
 

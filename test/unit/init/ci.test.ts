@@ -46,6 +46,14 @@ describe("init --ci", () => {
             assert.match(setUp(system).text, /[-:] npm ci --allow-git=root$/m);
         });
 
+        it(`${system}: gets its secrets from a protected environment of the stack`, () => {
+            const { text, advice } = setUp(system);
+            const workflow = parse(text);
+            const { environment } = (workflow.jobs ?? workflow)["preview-prod"];
+            assert.equal(environment?.name, "preview-prod");
+            assert.match(advice, /create the environment preview-prod, .*only that environment .*_PASSPHRASE/);
+        });
+
         it(`${system}: asks for the variables of the project's backend`, () => {
             const variables = ({ text }) => [...new Set(text.match(/PULUMI_(BACKEND|ACCESS|CONFIG)\w+/g))];
             const cloud = { url: "https://app.pulumi.com/acme", needsPassphrase: false };
@@ -77,6 +85,11 @@ describe("init --ci", () => {
             assert.match(setUp(system).advice, /exists, and stays as it is/);
         });
     }
+
+    it("gitlab: waits for somebody to start the job, and blocks the merge until then", () => {
+        const [rule] = parse(setUp("gitlab").text)["preview-prod"].rules;
+        assert.deepEqual([rule.when, rule.allow_failure], ["manual", false]);
+    });
 
     it("takes keys from GitHub's secrets, and the region from its variables", () => {
         assert.match(setUp("github").text, /AWS_SECRET_ACCESS_KEY: \$\{\{ secrets\.AWS_SECRET_ACCESS_KEY \}\}/);

@@ -127,6 +127,21 @@ describe("stack state for a recovery", () => {
         assert.deepEqual(left.find((part) => part.urn === gate.urn)?.dependencies, [m1Prepared.urn]);
     });
 
+    it("loses the guard of a machine with the host's join", () => {
+        const type = "command:local:Command";
+        const guard = { urn: urn(type, "prod-m2-machine-guard"), type, parent: m2.urn, deletedWith: m2Joined.urn };
+        const state = JSON.stringify({ deployment: { resources: [...resources, guard] } });
+        assert.deepEqual(
+            [
+                withoutNodes(state, "prod", ["m3"]),
+                withoutNodes(state, "prod", ["m2"]),
+                withoutControlPlane(state, "prod", []),
+                withoutCluster(state, "prod"),
+            ].map((left) => left.includes(guard.urn)),
+            [true, false, false, false],
+        );
+    });
+
     it("keeps only the PKI and what belongs to others if the whole cluster is forgotten", () => {
         const { deployment } = JSON.parse(withoutCluster(exported, "prod"));
         const left: Part[] = deployment.resources;
