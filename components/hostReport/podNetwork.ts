@@ -39,6 +39,9 @@ export interface NetworkProblem extends Finding {
 /** Milliseconds in which a new pod may still pull its image and start. */
 const startTime = 120_000;
 
+/** What kubelet and containerd say of a container that ends again and again. */
+const crashes = ["CrashLoopBackOff", "Error", "OOMKilled", "StartError", "RunContainerError"];
+
 /** An init container may have failed, and kubectl would stop at one that has not started. */
 const ofAllContainers = "--all-containers --ignore-errors";
 
@@ -187,12 +190,17 @@ function dnsOf(plan: ClusterPlan, answer: HostAnswer, now: number): NetworkPart 
         ]);
     }
     const pods = podsOf(own, answer);
-    // One pod is enough. Another may wait for a second node.
+    // One pod is enough, unless another crashes. Another may wait for a second node.
     const failing = pods.filter((pod) => pod.node && pod.state === "unready" && levelOf(pod, now) === "red");
     const problems =
         counts.ready === 0
             ? [noReadyPod(name, own[0], pods, now)]
-            : failing.map((pod): NetworkProblem => ({ ...podProblem(name, pod, now), level: "yellow" }));
+            : failing.map(
+                  (pod): NetworkProblem => ({
+                      ...podProblem(name, pod, now),
+                      level: crashes.includes(pod.reason) ? "red" : "yellow",
+                  }),
+              );
     return { name, state: "installed", ...counts, problems };
 }
 

@@ -62,6 +62,21 @@ describe("status of the pod network", () => {
             none,
         ],
         [
+            "new pods that crash",
+            [
+                flannel(),
+                proxy(4, 3),
+                ...pods("kube-system/kube-proxy", "m1", "m2", "m3"),
+                `pod kube-system/kube-proxy p w1 unready ${just} Error`,
+                dns(2, 1),
+                `pod kube-system/coredns p m1 unready ${just} CrashLoopBackOff`,
+            ],
+            [
+                "red m1: its pod of CoreDNS is not ready: CrashLoopBackOff",
+                "red w1: its pod of kube-proxy is not ready: Error",
+            ],
+        ],
+        [
             "a node without kube-proxy",
             [flannel(), proxy(3), ...pods("kube-system/kube-proxy", "m1", "m2", "m3"), dns()],
             ["red w1: has no pod of kube-proxy"],
