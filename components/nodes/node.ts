@@ -4,7 +4,7 @@ import { rolledOutArguments } from "../../config/kubeletArguments";
 import { planOfNode } from "../../config/planOfNode";
 import type { NodeConfig } from "../../config/schema/cluster";
 import { containerdConfiguration } from "../hostFiles/containerdConfiguration";
-import type { DeliveredFile } from "../hostFiles/delivery";
+import { type DeliveredFile, listFile } from "../hostFiles/delivery";
 import { drainSettings } from "../hostFiles/drainSettings";
 import { hostSettings, proxySettings } from "../hostFiles/hostSettings";
 import { discoveryKubeconfigPath, upgradeConfiguration } from "../hostFiles/kubeadmConfiguration";
@@ -26,6 +26,9 @@ export interface ClusterNodeArgs extends ClusterContext {
 }
 
 type Files = pulumi.Input<DeliveredFile[]>;
+
+/** Names settings that the scripts add by themselves. No script reads it, but with a new line, `maintain` brings one to running nodes. */
+const hostDefaults = listFile("host-defaults", ["image-sync"]);
 
 /** What differs between a running master and a running worker. */
 export interface NodeKind {
@@ -116,8 +119,8 @@ export abstract class ClusterNode extends NodeComponent {
     }
 
     /**
-     * Brings a running node to the configured version and settings, and renews certificates that expire soon. Creating the
-     * resource does nothing, so it can exist before the node does. So a new node waits for the masters that are being changed,
+     * Brings a running node to the configured version and settings, and renews certificates that expire soon. On a new
+     * host, creating the resource does nothing, so it can exist before the node does. So a new node waits for the masters that are being changed,
      * but not for those that join.
      * @param initialized the initialization of the cluster
      * @param after steps before this node is changed; if their nodes leave too, they leave after this one
@@ -139,7 +142,7 @@ export abstract class ClusterNode extends NodeComponent {
         };
         const earlier = [initialized, this.prepared, ...gates.behind(after)];
         const node = waits.around("upgrade", this.config.name, earlier, (dependsOn) =>
-            // A replacement must begin with the delete, which the host refuses. A create would record pending changes as done.
+            // A replacement must begin with the delete, which the host refuses.
             this.host.register("node", inputs, { ...this.optionsOf("node"), dependsOn, deleteBeforeReplace: true }),
         );
         gates.after(this.config.name, node);
@@ -176,6 +179,7 @@ export abstract class ClusterNode extends NodeComponent {
                 upgrade,
                 certificatesUntilFile(until),
                 registryCasDigest(plan),
+                hostDefaults,
                 ...serving,
                 ...more,
                 ...reverted,

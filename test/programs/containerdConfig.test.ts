@@ -74,7 +74,7 @@ describe("containerd configuration on a host", () => {
         write("debug.toml", '[debug]\nlevel = "debug"\n');
         const said = configure();
         assert.match(said, /keeps the previous containerd configuration in .*config-before-kubeadm-ha\.toml/);
-        assert.match(said, /replaced settings: sandbox = '.*pause:3\.8', SystemdCgroup = false$/);
+        assert.match(said, /replaced settings: \w+sync_fs = false, sandbox = '.*pause:3\.8', SystemdCgroup = false$/);
         const now = dump();
         for (const kept of [
             /^root = '\/data\/containerd'/m,
@@ -173,6 +173,21 @@ describe("containerd configuration on a host", () => {
         assert.match(said, /dies: containerd cannot read the settings under 'containerd': .*MaxRecvMsgSize/);
     });
 
+    it("syncs pulled images to the disk, unless the stack says no, or the host verifies images", () => {
+        const images = (settings: object) => ({ plugins: { "io.containerd.cri.v1.images": settings } });
+        const syncs = (settings = {}): boolean => {
+            assert.doesNotMatch(configure(settings), /dies|warning/);
+            return /image_pull_with_sync_fs = true/.test(dump());
+        };
+        write("config.toml", containerd("config", "default"));
+        assert.equal(syncs(), true);
+        assert.equal(syncs(images({ max_concurrent_downloads: 3 })), true);
+        assert.equal(syncs(images({ image_pull_with_sync_fs: false })), false);
+        write("verifiers/signature", "");
+        const verifier = { "io.containerd.image-verifier.v1.bindir": { bin_dir: `${folder}/verifiers` } };
+        assert.equal(syncs({ plugins: verifier }), false);
+    });
+
     describe("config_path", () => {
         const images = "io.containerd.cri.v1.images";
         const withRegistry = (registry: object) => ({ plugins: { [images]: { registry } } });
@@ -182,15 +197,16 @@ describe("containerd configuration on a host", () => {
         const bothFolders = (): string => `${folder}/certs.d:${host.path}/etc/docker/certs.d`;
 
         it("is the usual folder, also in place of the list that the transfer service cannot read", () => {
-            configure();
+            const withTransferService = { plugins: { [images]: { image_pull_with_sync_fs: false } } };
+            configure(withTransferService);
             assert.equal(configPath(), `${folder}/certs.d`);
             write("conf.d/default.toml", toml({ config_path: bothFolders() }));
-            configure();
+            configure(withTransferService);
             assert.equal(configPath(), `${folder}/certs.d`);
         });
 
-        it("keeps Docker's folder where containerd reads it, as with a password", () => {
-            configure(withRegistry({ configs: { "example.com": { auth: { password: "word" } } } }));
+        it("keeps Docker's folder where containerd reads it", () => {
+            configure();
             assert.equal(configPath(), bothFolders());
         });
 
@@ -230,7 +246,8 @@ describe("containerd configuration on a host", () => {
         });
 
         it("must be usable if there are CAs", () => {
-            const list = withRegistry({ config_path: `${folder}/a:${folder}/b` });
+            const registry = { config_path: `${folder}/a:${folder}/b` };
+            const list = { plugins: { [images]: { registry, image_pull_with_sync_fs: false } } };
             assert.match(configure(list, "false", "example.com"), /^dies: .*registryCas', because its config_path is/);
             write("config.toml", version2);
             assert.match(configure({}, "false", "example.com"), /^dies: .*registryCas', because .* has 'mirrors'$/);
