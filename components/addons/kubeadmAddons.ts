@@ -22,8 +22,6 @@ export function updateKubeadmAddons(
     const inputs = {
         args: [plan.kubernetesVersion, shortDigest(addonSettings(plan))],
         files: pulumi.output(revertedRollbacks ?? []).apply((reverted) => [...pausedNodesFile(plan), ...reverted]),
-        // An adopted cluster gets this step when it becomes managed, and its add-ons may differ then.
-        updatesOnCreate: plan.adoption !== undefined,
     };
     return [
         on.host.register("kubeadm-addons", inputs, {

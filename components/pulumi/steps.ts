@@ -8,7 +8,10 @@ export type Role = "master" | "worker" | "etcd" | "load-balancer";
 export interface Step {
     /** The hosts that run it, and so need its scripts. */
     on: readonly Role[];
-    /** Script that runs when the resource is created. Without `update`, the step runs once. */
+    /**
+     * Script that runs when the resource is created. Without `update`, the step runs once. Default: `update` if the host has joined, or
+     * for a step of the cluster if that is initialized. A resource that is replaced, or that the state has lost, may have a pending change.
+     */
     create?: string;
     /** Script that runs whenever the step's arguments or files change. */
     update?: string;
@@ -29,8 +32,6 @@ export interface Step {
     joins?: boolean;
     /** It takes the host that it is named after out of the cluster. */
     removesHost?: boolean;
-    /** In a recovered cluster, `update` also runs when the resource is created: the lost stack may not have applied everything. */
-    runsAfterRecovery?: boolean;
     /** When `drift` finds changes by hand, a host's steps with `update` or `delete` get a new input, and so run again. This one does not. */
     ignoresDrift?: boolean;
     /** Its parent is the cluster or the external etcd, and not the component of its host. */
@@ -54,7 +55,7 @@ export const hostSteps = {
     /** Installs containerd, kubelet and kubeadm. Its delete wipes the host. */
     host: { on: nodes, create: "prepare", update: "prepare", delete: "reset", hold: "hold", deliversScripts: true },
     /** Puts the next version beside the running one. */
-    stage: { on: masters, update: "stage", runsAfterRecovery: true, ignoresDrift: true },
+    stage: { on: masters, update: "stage", ignoresDrift: true },
     /** Gives a running node the configured version, settings and certificates. Its delete takes the node out of the cluster. */
     node: {
         on: nodes,
@@ -62,7 +63,6 @@ export const hostSteps = {
         delete: "leave",
         hold: "leave-hold",
         deletedWith: "cluster",
-        runsAfterRecovery: true,
     },
     /** Runs `kubeadm join`. */
     join: { on: nodes, create: "join", joins: true },
@@ -170,8 +170,10 @@ export const clusterSteps = {
     "etcd-found": { on: etcd, create: "found-etcd" },
     "pki-source-read": { on: masters, create: "read-pki" },
     access: { on: masters, create: "grant-access", update: "grant-access" },
+    /** Gives new `oidc[].adminGroups` their rights. */
+    "admin-groups": { on: masters, create: "grant-access", update: "grant-access" },
     /** Updates CoreDNS and kube-proxy. */
-    "kubeadm-addons": { on: masters, update: "follow-addons", runsAfterRecovery: true },
+    "kubeadm-addons": { on: masters, update: "follow-addons" },
     "pki-spread-trust": { on: masters, create: "spread-trust", update: "spread-trust" },
     encryption: { on: masters, create: "encrypt-again", update: "encrypt-again" },
     "deletion-guard": { on: masters, delete: "refuse-deletion", hold: "none" },

@@ -60,6 +60,8 @@ function commandsOf(step: StepArgs, attempt: pulumi.Input<number> = 0): Commands
     const lastLine = pulumi.output(lastStdin).apply((text) => (last ? Buffer.from(text).toString("base64") : ""));
     return {
         create,
+        // A replacement gets the inputs of the program, also those that are ignored.
+        ...(step.lateCreate && { create: step.lateCreate as Promise<string>, ignoreChanges: ["create"] }),
         update,
         delete: last && pulumi.interpolate`tail -n 1 | base64 -d | ${last}`,
         stdin: pulumi.interpolate`${stdin}${pulumi.output(attempt).apply(attemptLine)}${lastLine}\n`,

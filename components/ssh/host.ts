@@ -36,8 +36,12 @@ export interface StepInputs {
     about?: string;
     /** For a row with `suffix`. */
     suffix?: string | number;
-    /** Whether `update` also runs when the resource is created. */
-    updatesOnCreate?: boolean;
+}
+
+export interface Existing {
+    isInitialized: boolean;
+    /** Names of hosts. */
+    joined: Set<string>;
 }
 
 export interface HostArgs {
@@ -50,8 +54,8 @@ export interface HostArgs {
     clusterId?: pulumi.Output<string>;
     /** Resource that is deleted only with the whole cluster. Default: none */
     wholeCluster?: pulumi.Resource;
-    /** Whether `recover --state` has taken the cluster into this stack. Default: no. */
-    isRecovered?: boolean;
+    /** What has existed before this run. Default: nothing. */
+    existing?: Promise<Existing>;
     /** Scripts that the host needs. Default: all. */
     scripts?: string[];
     /** Number of times that changes by hand were undone. Default: none */
@@ -183,8 +187,10 @@ export class Host extends ReleasedHostMethods {
         reportOf = ({ stdout }: HostStep): pulumi.Input<string> => stdout,
     ): StepCall {
         const step = steps[name];
-        const { cluster, isRecovered, scripts } = this.args;
-        const { args = [], deleteArgs = [], reported, deleteFiles, updatesOnCreate } = inputs;
+        const { cluster, existing, scripts } = this.args;
+        const { args = [], deleteArgs = [], reported, deleteFiles } = inputs;
+        const isRunning = ({ isInitialized, joined }: Existing): boolean =>
+            name in hostSteps ? joined.has(this.name) : isInitialized;
         const later = reported && pulumi.output(reportOf(reported.by)).apply((report) => reported.files(report ?? ""));
         const files = later ? pulumi.all([inputs.files ?? [], later]).apply((all) => all.flat()) : inputs.files;
         const followsDrift = name in hostSteps && (step.update || step.delete) && !step.ignoresDrift;
@@ -195,7 +201,7 @@ export class Host extends ReleasedHostMethods {
             delete: step.delete && [step.delete, ...deleteArgs].join(" "),
             deletesFailed: step.deletesFailed,
             joins: step.joins,
-            updatesOnCreate: updatesOnCreate || (isRecovered && step.runsAfterRecovery),
+            updatesOnCreate: step.update && !step.create ? existing?.then(isRunning) : undefined,
             files: followsDrift ? this.withRepairs(files ?? []) : files,
             deleteFiles,
             scripts: step.deliversScripts ? (scripts ?? allScripts()) : undefined,
@@ -228,7 +234,17 @@ export class Host extends ReleasedHostMethods {
     }
 
     protected runnerArgs(call: StepCall): StepArgs {
-        const { create, update, delete: last, deletesFailed, joins, files, deleteFiles, scripts } = call;
+        const {
+            create,
+            update,
+            delete: last,
+            deletesFailed,
+            joins,
+            files,
+            deleteFiles,
+            scripts,
+            updatesOnCreate,
+        } = call;
         const command = (
             script: string | undefined,
             start = scripts ? runAfterFirstLine : runStep,
@@ -236,7 +252,10 @@ export class Host extends ReleasedHostMethods {
         const stdin = files ? this.stdinOf(files) : this.noFiles;
         const isRepeatable = create !== undefined && update !== undefined;
         return this.withLogin({
-            create: command(call.updatesOnCreate ? update : create),
+            create: command(create),
+            ...(updatesOnCreate && {
+                lateCreate: updatesOnCreate.then((isSo) => (isSo ? command(update) : undefined)),
+            }),
             ...(joins ? { update: hasJoined, once: true } : { update: command(update) }),
             delete: command(last, runStep),
             deletesFailed,

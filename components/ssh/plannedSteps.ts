@@ -75,7 +75,7 @@ export class PlannedSteps {
         const found = this.all.map(async (planned): Promise<DueStep[]> => {
             const args = planned.args(reportOf);
             const last = saved.get(planned.name);
-            if (!(last ? await runsAgain(planned.resource, args, last) : args.create)) {
+            if (!(last ? await runsAgain(planned.resource, args, last) : await (args.lateCreate ?? args.create))) {
                 return [];
             }
             const formerUpdate = revealed(last?.outputs.update) as string | undefined;

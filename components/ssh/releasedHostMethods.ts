@@ -25,7 +25,7 @@ export interface LastStepOptions extends Options, Pick<Step, "update">, Pick<Fir
 
 /** A row of the table of steps, with the arguments after its scripts' names, and with what they get on stdin. */
 export interface StepCall extends Pick<Step, "create" | "update" | "delete" | "deletesFailed" | "joins"> {
-    updatesOnCreate?: boolean;
+    updatesOnCreate?: Promise<boolean>;
     files?: Files;
     deleteFiles?: Files;
     /** Those that it delivers. */

@@ -14,6 +14,8 @@ export interface FirstStep {
 export interface StepArgs extends HostStepArgs {
     /** Whether a failure leaves nothing half done. Then a runner need not remember it. Default: no. */
     atomic?: boolean;
+    /** Takes the place of `create`, and depends on the state. Its change runs nothing. */
+    lateCreate?: Promise<string | undefined>;
     /** A runner may send the scripts in another way. Default: the step brings none. */
     first?: FirstStep;
 }
@@ -24,4 +26,5 @@ export type LastOutputsOf = (urn: string) => Record<string, unknown> | undefined
 /** Registers the resource of a step (docs/runners.md). */
 export type StepRunner = (name: string, args: StepArgs, opts: pulumi.CustomResourceOptions) => HostStep;
 
-export const pluginRunner: StepRunner = (name, { atomic, first, ...args }, opts) => new HostStep(name, args, opts);
+export const pluginRunner: StepRunner = (name, { atomic, first, lateCreate, ...args }, opts) =>
+    new HostStep(name, { ...args, create: lateCreate ?? args.create }, opts);

@@ -66,12 +66,12 @@ describe("the table of steps", () => {
 
 describe("a host", () => {
     const files = [{ path: "/etc/a", mode: "0644", content: "b\n" }];
-    const calls = async (register, isRecovered = false) => {
+    const calls = async (register, existing = undefined) => {
         await pulumi.runtime.setMocks({ call: () => ({}), newResource: () => ({ id: "", state: {} }) });
         const found = [];
         const access = { connection: () => ({ host: "192.0.2.1" }), elevation: () => ({ how: "passwordless" }) };
         const runner = (name, args) => void found.push({ name, ...args });
-        register(new Host("m1", { cluster: "c", access, runner, isRecovered, repairs: pulumi.output(2) } as never));
+        register(new Host("m1", { cluster: "c", access, runner, existing, repairs: pulumi.output(2) } as never));
         return JSON.parse(JSON.stringify(await resolved(found)));
     };
 
@@ -81,10 +81,20 @@ describe("a host", () => {
         assert.deepEqual(storedArguments("encryption", undefined), []);
     });
 
-    it("runs an update for a new resource only in a recovered cluster", async () => {
-        const stage = (host) => host.register("stage", { args: ["1.37.2"] }, {});
-        const [[usual], [recovered]] = [await calls(stage), await calls(stage, true)];
-        assert.deepEqual([usual.create, recovered.create], [undefined, usual.update]);
+    it("runs the update of a replaced step that has no create, unless the host or the cluster is new", async () => {
+        const updatesOnCreate = async (name, isInitialized, ...joined) => {
+            const existing = Promise.resolve({ isInitialized, joined: new Set(joined) });
+            const [{ lateCreate, update }] = await calls((host) => host.register(name, {}, {}), existing);
+            return lateCreate === update;
+        };
+        for (const name of ["stage", "node"]) {
+            assert.deepEqual(
+                [await updatesOnCreate(name, true, "m1"), await updatesOnCreate(name, true, "m2")],
+                [true, false],
+            );
+        }
+        assert.equal(await updatesOnCreate("kubeadm-addons", true, "m2"), true);
+        assert.equal(await updatesOnCreate("kubeadm-addons", false), false);
     });
 
     // Programs may call these.
