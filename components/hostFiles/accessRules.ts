@@ -1,4 +1,5 @@
 import type { ClusterPlan } from "../../config/clusterPlan";
+import { type DeliveredFile, listFile } from "./delivery";
 
 /** The administrators' group. Each generation has a different one: a binding without it revokes the kubeconfig. */
 export function administratorsGroup({ pki }: ClusterPlan): string {
@@ -10,13 +11,21 @@ export function oidcAdministrators({ oidc = [] }: ClusterPlan): string[] {
     return oidc.flatMap(({ prefix, adminGroups }) => adminGroups.map((group) => `${prefix}${group}`));
 }
 
+/** For hosts/steps/grant-access.sh: the rules, and the names of further administrators as JSON strings. */
+export function accessFiles(plan: ClusterPlan): DeliveredFile[] {
+    const list = { apiVersion: "v1", kind: "List", items: accessRules(administratorsGroup(plan)) };
+    const groups = oidcAdministrators(plan).map((group) => JSON.stringify(group));
+    return [
+        { path: "/run/kubeadm-ha/access.json", mode: "0644", content: `${JSON.stringify(list, null, 2)}\n` },
+        ...(groups.length > 0 ? [listFile("admin-groups", groups)] : []),
+    ];
+}
+
 /**
  * RBAC rules (https://kubernetes.io/docs/reference/access-authn-authz/rbac/).
  * @param administrators the first subject of its binding, where hosts read it
- * @param others further administrators. They share that binding, so applying it also removes former ones, and a restore of
- * etcd does not bring them back.
  */
-export function accessRules(administrators: string, others: string[] = []): object[] {
+export function accessRules(administrators: string): object[] {
     const nodes = "kubeadm-ha:leaving-nodes";
     return [
         {
@@ -31,17 +40,17 @@ export function accessRules(administrators: string, others: string[] = []): obje
             ],
         },
         binding(nodes, nodes, "system:nodes"),
-        binding("kubeadm-ha:administrators", "cluster-admin", administrators, ...others),
+        binding("kubeadm-ha:administrators", "cluster-admin", administrators),
     ];
 }
 
-function binding(name: string, role: string, ...groups: string[]): object {
+function binding(name: string, role: string, group: string): object {
     const apiGroup = "rbac.authorization.k8s.io";
     return {
         apiVersion: `${apiGroup}/v1`,
         kind: "ClusterRoleBinding",
         metadata: { name },
         roleRef: { apiGroup, kind: "ClusterRole", name: role },
-        subjects: groups.map((group) => ({ apiGroup, kind: "Group", name: group })),
+        subjects: [{ apiGroup, kind: "Group", name: group }],
     };
 }

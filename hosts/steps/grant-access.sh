@@ -1,6 +1,8 @@
-# grant-access: runs on a master before any node changes. Applies the cluster's RBAC rules (components/addons/accessRules.ts) from
-# stdin, and changes the cluster's endpoint if the configuration has another one.
+# grant-access [groups]: runs on a master before any node changes. Applies the cluster's RBAC rules (components/hostFiles/accessRules.ts)
+# from stdin, and changes the cluster's endpoint if the configuration has another one. Prints "withheld=TIME" if groups of
+# `oidc[].adminGroups` lack their rights. They get those with "groups", after all masters have their settings.
 set -euo pipefail
+. "$STEP_LIB/control-plane/admin-groups.sh"
 . "$STEP_LIB/control-plane/endpoint.sh"
 . "$STEP_LIB/control-plane/node-restriction.sh"
 . "$STEP_LIB/control-plane/settings.sh"
@@ -50,15 +52,28 @@ request_schema() {
     --header 'Accept: application/com.github.proto-openapi.spec.v2@v1.0+protobuf' "https://$ENDPOINT/openapi/v2"
 }
 
+# apply_rules GROUPS
+apply_rules() {
+  add_groups "$rules" "$1"
+  # To validate a List, kubectl fetches the schema of the whole API, which a slow API server does not build in time.
+  run kube --request-timeout=30s apply --validate=false --filename "$rules" || die "the cluster's access rules could not be written"
+}
+
 trap 'rm -f "$rules" "$client_pem" && remove_stand_in && remove_identity' EXIT
 receive_files
 wait_for_api_server "$(step_kubeconfig)"
 administrators=$(kube --request-timeout=30s get clusterrolebinding kubeadm-ha:administrators --ignore-not-found --output 'jsonpath={.subjects[0].name}') \
   || die "the current administrators cannot be read"
 refuse_former_administrator
+if [ "${1:-}" = groups ]; then
+  apply_rules "$(<"$admin_groups")"
+  say "the groups of adminGroups have their rights"
+  exit 0
+fi
 require_node_restriction
-# To validate a List, kubectl fetches the schema of the whole API, which a slow API server does not build in time.
-run kube --request-timeout=30s apply --validate=false --filename "$rules" || die "the cluster's access rules could not be written"
+groups=$(granted_groups)
+apply_rules "$groups"
+if [ -e "$admin_groups" ] && [ "$groups" != "$(<"$admin_groups")" ]; then echo "withheld=$(date +%s)"; fi
 request_schema || true
 change_endpoint_of_cluster
 say "the rules for administrators and nodes are in place"

@@ -82,30 +82,20 @@ describe("oidc", () => {
     });
 
     describe("administrators", () => {
-        async function subjectsOf(oidc: ClusterConfig["oidc"]): Promise<string[]> {
-            const access = (await register(["c", smallCluster({ oidc })])).find(({ name }) => name === "c-access");
-            const rules = filesIn(revealed(access?.inputs.stdin) as string).find(({ path }) =>
-                path.endsWith("access.json"),
+        it("get their issuer's prefix, and their rights after all masters have changed", async () => {
+            const oidc = [{ ...plain, adminGroups: ["system:masters"] }, full];
+            const step = (await register(["c", smallCluster({ oidc })])).find(({ name }) => name === "c-admin-groups");
+            const groups = filesIn(revealed(step.inputs.stdin) as string).find(({ path }) =>
+                path.endsWith("admin-groups"),
             );
-            return JSON.parse(rules?.content as string)
-                .items.at(-1)
-                .subjects.map(({ name }: { name: string }) => name);
-        }
-
-        it("follow the group of the stack's kubeconfig in its binding, with their issuer's prefix", async () => {
-            assert.deepEqual(await subjectsOf([{ ...plain, adminGroups: ["system:masters"] }, full]), [
-                "kubeadm-ha:administrators-1",
-                "oidc:system:masters",
-                "corp:platform",
-                "corp:on call",
-            ]);
-            assert.deepEqual(await subjectsOf(undefined), ["kubeadm-ha:administrators-1"]);
+            assert.equal(groups.content, '"oidc:system:masters"\n"corp:platform"\n"corp:on call"\n');
+            assert.equal(step.dependencies.filter((urn) => /-m\d-node$/.test(urn)).length, 3);
         });
 
         it("change without a step that restarts anything", async () => {
             const before = await effectsOf(smallCluster({ oidc: [full] }));
             const after = await effectsOf(smallCluster({ oidc: [{ ...full, adminGroups: [] }] }));
-            assert.deepEqual(differences(before.updates, after.updates), ["c-access"]);
+            assert.deepEqual(differences(before.updates, after.updates), ["c-access", "c-admin-groups"]);
         });
     });
 
