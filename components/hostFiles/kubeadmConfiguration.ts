@@ -1,7 +1,6 @@
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { merge, type Tree } from "../../config/defaults/merge";
 import { unquoted, writeYaml } from "../../config/files/writeYaml";
-import { pausedWorkers } from "../../config/pools";
 import type { NodeConfig } from "../../config/schema/cluster";
 import { kubeletFields, kubeProxyFields } from "../../config/schema/componentFields";
 import { isCandidate, minorOf } from "../../config/schema/kubernetesVersions";
@@ -100,9 +99,9 @@ export function workerJoinConfiguration(plan: ClusterPlan, host: NodeConfig): st
  */
 export function upgradeConfiguration(plan: ClusterPlan, host: NodeConfig, role: "master" | "worker"): string {
     const ignored = namedPreflightErrors(plan.kubeadm.ignorePreflightErrors);
-    // kubeadm would roll kube-proxy out to the paused workers, too. hosts/steps/follow-addons.sh leaves them out.
+    // kubeadm would roll kube-proxy out although it crashes, and to paused workers. hosts/steps/follow-addons.sh does neither.
     // The phase came with 1.32. Source: https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-upgrade-phase/
-    const leavesAddons = !plan.adopted && pausedWorkers(plan).length > 0 && minorOf(plan.kubernetesVersion) >= 32;
+    const leavesAddons = !plan.adopted && minorOf(plan.kubernetesVersion) >= 32;
     const own = {
         ...(ignored.length > 0 ? { ignorePreflightErrors: ignored } : {}),
         ...patches(plan, host, role),

@@ -1,11 +1,11 @@
 # follow-addons VERSION SETTINGS: updates CoreDNS and kube-proxy to kubeadm's manifests for the cluster's version and
-# settings. Runs after all masters have both, because kube-proxy must not be newer than an API server. kubeadm has
-# upgraded the add-ons with the last master already, unless a worker is paused, or a master that is about to leave still runs the previous
-# version. In a rollback, this runs before the first master instead. The arguments only make changes visible in the plan.
+# settings, and takes back a change that their pods do not survive. Runs after all masters have both, because kube-proxy must not be
+# newer than an API server. In a rollback, this runs before the first master instead. The arguments only make changes visible in the plan.
 # Source: https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-init-phase/#cmd-phase-addon,
 #         https://kubernetes.io/releases/version-skew-policy/
 set -euo pipefail
 . "$STEP_LIB/certificates/external-ca.sh"
+. "$STEP_LIB/control-plane/addon-change.sh"
 . "$STEP_LIB/control-plane/kubeadm-phase.sh"
 . "$STEP_LIB/control-plane/paused-nodes.sh"
 . "$STEP_LIB/control-plane/way-back.sh"
@@ -21,34 +21,57 @@ readonly configuration=/etc/kubeadm-ha/kubeadm.yaml
 kubeadm=kubeadm
 
 # follow NAME KIND: updates the add-on if the cluster has it. Compares first, because kubeadm would restart pods that a
-# user has restarted. If the step is interrupted, an annotation records that the pods still have to be restarted.
+# user has restarted. If the step is interrupted or fails, an annotation records that the update is due.
 follow() {
-  local wanted present
+  local wanted present is_current=yes
   present=$(kube --request-timeout=30s --namespace kube-system get "$2/$1" --ignore-not-found --output json 2>>"$STEP_LOG") \
     || die "cannot find out from the API server at $ENDPOINT whether $1 exists"
-  [ -n "$present" ] || return 0
+  if [ -z "$present" ]; then
+    if noted "restart-$1"; then forget_note "restart-$1"; fi
+    return 0
+  fi
   wanted=$("$kubeadm" init phase addon "$1" --print-manifest --config "$configuration" 2>>"$STEP_LOG") || die "kubeadm could not print the manifest of $1"
   # Compares the images, and for kube-proxy also the settings. CoreDNS keeps the cluster's settings.
-  if ! noted "restart-$1" && [[ $present != *"\"$pause_annotation\""* ]] && [ "$(images <<<"$present")" = "$(document "$2" <<<"$wanted" | images)" ]; then
+  [ "$(images <<<"$present")" = "$(document "$2" <<<"$wanted" | images)" ] || is_current=no
+  if ! noted "restart-$1" && [[ $present != *"\"$pause_annotation\""* && $is_current = yes ]]; then
     [ "$1" = kube-proxy ] || return 0
     [ "$(kube_proxy_settings)" != "$(document ConfigMap <<<"$wanted" | field - '{.data}')" ] || return 0
   fi
   say "updates $1 to kubeadm's manifest for the cluster's version and settings"
   note "restart-$1"
-  if [ "$1" = coredns ] && is_rolled_back; then
-    # kubeadm fails if it finds a newer CoreDNS than its own. Source: kubeadm 1.36.3, isCoreDNSConfigMapMigrationRequired
-    run in_system set image deployment/coredns "coredns=$(document "$2" <<<"$wanted" | images | cut -d' ' -f1)" || die "CoreDNS could not get its older image"
-  fi
-  if [ ! -e "$paused_nodes" ]; then
-    kubeadm_phase "$configuration" addon "$1"
-    run kube --namespace kube-system rollout restart "$2/$1" || die "$1 could not be restarted"
-  elif [ "$1" = kube-proxy ]; then
-    update_kube_proxy_beside_paused "$wanted"
-  else
-    kubeadm_phase "$configuration" addon "$1"
-    keep_coredns_off_paused
-  fi
+  # As with `kubeadm upgrade`, CoreDNS gets its patches with each new version of Kubernetes.
+  if [ "$1:$is_current" = kube-proxy:no ]; then note restart-coredns; fi
+  begin_addon_change "$1" "kube-system/configmap/$1" "kube-system/${2,,}/$1"
+  if [ "$1" = coredns ]; then update_coredns "$wanted"; else update_kube_proxy "$wanted"; fi
+  end_addon_change "$1" "$(advice_on "$1")"
+  # For its access rules. The rest is as kubeadm has it by now.
+  if [[ $1 == kube-proxy && ! -e $paused_nodes ]]; then kubeadm_phase "$configuration" addon kube-proxy; fi
   forget_note "restart-$1"
+}
+
+# update_kube_proxy MANIFEST: replaces no pod yet.
+update_kube_proxy() {
+  local patch=$held_rollout
+  if [ -e "$paused_nodes" ]; then patch=$(rollout_beside_paused); fi
+  { document ConfigMap <<<"$1" | run in_system replace --filename - \
+    && document DaemonSet <<<"$1" | kubectl patch --local --filename - --type merge --patch "$patch" --output json | run in_system replace --filename -; } \
+    || die "kube-proxy could not be updated"
+}
+
+# update_coredns MANIFEST
+update_coredns() {
+  if is_rolled_back; then
+    # kubeadm fails if it finds a newer CoreDNS than its own. Source: kubeadm 1.36.3, isCoreDNSConfigMapMigrationRequired
+    run in_system set image deployment/coredns "coredns=$(document Deployment <<<"$1" | images | cut -d' ' -f1)" || die "CoreDNS could not get its older image"
+  fi
+  kubeadm_phase "$configuration" addon coredns
+  if [ -e "$paused_nodes" ]; then keep_coredns_off_paused; fi
+}
+
+advice_on() {
+  local settings='kubeadm.kubeProxyConfiguration'
+  if [ "$1" = coredns ]; then settings='the ConfigMap coredns, kubeadm.clusterConfiguration.dns'; fi
+  echo "correct $settings or the patch for $1, or make its image available; then run 'pulumi up' again"
 }
 
 images() { field - '{.spec.template.spec.containers[*].image}'; }

@@ -8,6 +8,8 @@ apply:
   patches:
     directory: /etc/kubeadm-ha/patches
   etcdUpgrade: false
+  skipPhases:
+    - addon
 node:
   ignorePreflightErrors:
     - NumCPU
@@ -15,3 +17,5 @@ node:
   patches:
     directory: /etc/kubeadm-ha/patches
   etcdUpgrade: false
+  skipPhases:
+    - addon

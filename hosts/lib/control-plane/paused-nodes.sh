@@ -5,25 +5,18 @@
 
 [[ -v lib_paused_nodes ]] && return
 readonly lib_paused_nodes=1
-. "$STEP_LIB/core/comparison.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/node/kubectl.sh"
 
 # Has a name in each line. It exists only if a worker is paused.
 readonly paused_nodes=/run/kubeadm-ha/paused-nodes
-# Of a pod template that leaves paused nodes out. It changes with the manifest.
+# Of a pod template that leaves paused nodes out.
 readonly pause_annotation=kubeadm-ha/beside-paused-nodes
 
-# update_kube_proxy_beside_paused MANIFEST
-update_kube_proxy_beside_paused() {
-  local digest patch
-  digest=$(sha256sum <<<"$1" | cut -c 1-16)
-  patch="{\"spec\":{\"updateStrategy\":{\"type\":\"OnDelete\"},\"template\":{\"metadata\":{\"annotations\":{\"$pause_annotation\":\"$digest\"}}}}}"
-  { document ConfigMap <<<"$1" | run in_system replace --filename - \
-    && document DaemonSet <<<"$1" | kubectl patch --local --filename - --type merge --patch "$patch" --output json | run in_system replace --filename -; } \
-    || die "kube-proxy could not be updated"
-  replace_kube_proxies "$pause_annotation" "$digest"
+# Prints the patch with which a DaemonSet replaces no pod by itself.
+rollout_beside_paused() {
+  echo "{\"spec\":{\"updateStrategy\":{\"type\":\"OnDelete\"},\"template\":{\"metadata\":{\"annotations\":{\"$pause_annotation\":\"yes\"}}}}}"
 }
 
 # kube_proxies ANNOTATION: prints "NODE,POD,True|False,VALUE" for each pod of kube-proxy that stays, on a node that is not paused.
