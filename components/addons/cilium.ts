@@ -13,6 +13,9 @@ export const ciliumVersion = "1.20.4";
 /** For a registry of the user without a tag. It may have no other. */
 const mirroredVersion = "1.20.0";
 
+/** The chart's default of two would bring a change to a second node before the first has survived it. */
+const updateStrategy = { rollingUpdate: { maxUnavailable: 1 } };
+
 /** Cilium's chart, with values that fit the cluster. Its agents take their addresses from the Nodes. */
 export function cilium(plan: ClusterPlan): Chart & { values: Tree } {
     const { cniSource, cniValues = {} } = plan.network;
@@ -52,7 +55,8 @@ function valuesOf({ network, endpoint, kubeadm, masters, workers }: ClusterPlan,
         hubble: { peerService: { clusterDomain: dnsDomain } },
         // Pods read their settings only when they start.
         rollOutCiliumPods: true,
-        envoy: { rollOutPods: true },
+        envoy: { rollOutPods: true, updateStrategy },
+        updateStrategy,
         // Two operators do not run on one node.
         operator: { rollOutPods: true, replicas: Math.min(2, masters.length + workers.length) },
     };

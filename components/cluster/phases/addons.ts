@@ -1,9 +1,11 @@
+import type * as pulumi from "@pulumi/pulumi";
 import { Addons } from "../../addons/addons";
 import type { JoiningMaster } from "../../nodes/joiningMaster";
 import type { Rollout } from "../../nodes/rollout";
 import type { Worker } from "../../nodes/worker";
 import type { HostStep } from "../../ssh/hostStep";
 import type { Run } from "../run";
+import { NetworkGuard } from "./networkGuard";
 import type { PausedWorker } from "./pausedWorkers";
 import type { SharedResources } from "./sharedResources";
 
@@ -16,12 +18,19 @@ export interface StepsBeforeAddons {
     paused: PausedWorker[];
 }
 
+export interface InstalledAddons {
+    addons: Addons;
+    /** A dependency that the program holds back until the network add-on has survived its change. */
+    networkWorks: Promise<pulumi.Resource>;
+}
+
 /** Installs the pod network and then the user's add-ons, and labels the nodes. */
 export function installAddons(
-    { inputs, cluster, checked, work, anyMaster }: Run,
+    run: Run,
     { kubeconfig, wholeCluster, machines }: SharedResources,
     { initialized, granted, updated, allJoined, paused }: StepsBeforeAddons,
-): Addons {
+): InstalledAddons {
+    const { inputs, cluster, checked, work, anyMaster } = run;
     const { name, plan, manifest, manifests, values } = inputs;
     const steps = {
         initialized,
@@ -31,9 +40,16 @@ export function installAddons(
         reconciled: updated.all,
         nodes: allJoined.map(({ config }, joined) => ({ ...config, joined })),
     };
-    return new Addons(
+    const guard = new NetworkGuard(run);
+    const addons = new Addons(
         `${name}-addons`,
         { plan, manifest, manifests, values, checked, work, anyMaster, kubeconfig, wholeCluster, machines, ...steps },
-        { parent: cluster },
+        { parent: cluster, transformations: [guard.transformation] },
     );
+    const survived = guard.watch(addons.podNetwork, [
+        granted,
+        ...updated.all,
+        ...allJoined.map((node) => node.prepared),
+    ]);
+    return { addons, networkWorks: work.start(survived.then(() => initialized)) };
 }
