@@ -46,7 +46,7 @@ export const parts: Record<string, string[]> = {
     ],
     adoptionAndCas: ["adopt", "adoptContainerd", "adoptOthers", "externalCa", "externalCaExpired", "certificates"],
     features: ["addons", "secrets", "verify", "servingCertificates", "oidc", "defragment", "leadership", "cisProfile"],
-    ciliumOperations: ["nftables", "ciliumFromFlannel", "ciliumWithoutKubeProxy"],
+    ciliumOperations: ["nftables", "failingAddons", "ciliumFromFlannel", "ciliumWithoutKubeProxy"],
 };
 
 /** Further names for `npm run test:long`, with their files. */

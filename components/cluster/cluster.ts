@@ -1,7 +1,7 @@
 import type { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
 import { type KeptSettings, keptSettings } from "../../config/newClusterDefaults";
-import { grantAccess } from "../addons/access";
+import { grantAccess, grantAdminGroups } from "../addons/access";
 import type { Addons } from "../addons/addons";
 import { publishCaBundle } from "../addons/caBundle";
 import { updateKubeadmAddons } from "../addons/kubeadmAddons";
@@ -115,6 +115,7 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     const updated = updateMasters(run, shared, initialized, staged, [...beforeUpdates, ...rollback.beforeMasters]);
     removeRevokedAgain(lost, updated.all);
     const joined = joinMasters(masters, [initialized, ...forgotten, ...updated.all]);
+    grantAdminGroups(onMasterAfter([joined.on(on), ...updated.all]), granted, child);
     etcd?.publishEndpoints(masters, joined);
     configureSnapshotStore(run, etcd, joined);
     encryptAgain(onMasterAfter([...joinsBeforeEncryption(run, joined.all, joined.on(on)), ...updated.all]), child);
@@ -142,10 +143,11 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     drainConfiguredNodes(plan, allJoined, balanced);
     upgradeAdoptedContainerd(plan, masters, workers, [...allJoined.all, ...balanced]);
     const tainted = changeTaints(run, run.resourcesSoFar());
-    const addons = installAddons(run, shared, { initialized, granted, updated, allJoined, paused }); // each as soon as it can
+    // Each add-on as soon as it can.
+    const { addons, networkWorks } = installAddons(run, shared, { initialized, granted, updated, allJoined, paused });
 
     // Each of these waits for all steps and add-ons above it.
-    const allAbove = (): Steps => [...run.resourcesSoFar(), ...addons.podNetwork, ...addons.listed];
+    const allAbove = (): Steps => [...run.resourcesSoFar(), ...addons.podNetwork, networkWorks, ...addons.listed];
     const hosts = [...masters, ...workers, ...balancers.all, ...(etcd?.members ?? [])];
     patchHosts(run, shared, hosts, allAbove());
     recovery?.record(cluster, allAbove());

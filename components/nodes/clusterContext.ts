@@ -23,8 +23,8 @@ export interface ClusterContext {
     access: SshAccess;
     /** Default: this project's plugin. */
     runner?: StepRunner;
-    /** Whether `recover --state` has taken the cluster into this stack. Default: no. */
-    isRecovered?: boolean;
+    /** What has existed before this run. Default: nothing. */
+    existing?: HostArgs["existing"];
     /** Gets the steps of all hosts. Default: none. */
     planned?: PlannedSteps;
     pki: Pki;
@@ -48,11 +48,11 @@ export interface ClusterStepArgs extends Pick<ClusterContext, "cluster" | "plan"
 }
 
 export function clusterHost(
-    { cluster, clusterId, wholeCluster, access, runner, isRecovered, repairs, planned, machines }: ClusterContext,
+    { cluster, clusterId, wholeCluster, access, runner, existing, repairs, planned, machines }: ClusterContext,
     name: string,
     own: Pick<HostArgs, "rebuilds" | "scripts" | "brief" | "isBooting">,
 ): Host {
-    const shared = { cluster, clusterId, wholeCluster, access, runner, isRecovered, planned };
+    const shared = { cluster, clusterId, wholeCluster, access, runner, existing, planned };
     return new Host(name, {
         ...shared,
         repairs: repairs[name],

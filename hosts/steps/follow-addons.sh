@@ -23,7 +23,7 @@ kubeadm=kubeadm
 # follow NAME KIND: updates the add-on if the cluster has it. Compares first, because kubeadm would restart pods that a
 # user has restarted. If the step is interrupted or fails, an annotation records that the update is due.
 follow() {
-  local wanted present is_current=yes
+  local wanted present is_current=yes has_bundled_image=no
   present=$(kube --request-timeout=30s --namespace kube-system get "$2/$1" --ignore-not-found --output json 2>>"$STEP_LOG") \
     || die "cannot find out from the API server at $ENDPOINT whether $1 exists"
   if [ -z "$present" ]; then
@@ -41,6 +41,7 @@ follow() {
   note "restart-$1"
   # As with `kubeadm upgrade`, CoreDNS gets its patches with each new version of Kubernetes.
   if [ "$1:$is_current" = kube-proxy:no ]; then note restart-coredns; fi
+  if is_bundled "$(document "$2" <<<"$wanted" | images | cut -d' ' -f1)"; then has_bundled_image=yes; fi
   begin_addon_change "$1" "kube-system/configmap/$1" "kube-system/${2,,}/$1"
   if [ "$1" = coredns ]; then update_coredns "$wanted"; else update_kube_proxy "$wanted"; fi
   end_addon_change "$1" "$(advice_on "$1")"
@@ -67,6 +68,8 @@ update_coredns() {
   kubeadm_phase "$configuration" addon coredns
   if [ -e "$paused_nodes" ]; then keep_coredns_off_paused; fi
 }
+
+is_bundled() { [ -e /var/lib/kubeadm-ha/bundle-installed ] && crictl inspecti "$1" >/dev/null 2>&1; }
 
 advice_on() {
   local settings='kubeadm.kubeProxyConfiguration'

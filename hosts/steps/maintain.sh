@@ -69,11 +69,9 @@ upgrade() {
 # keeps_settings_of PART: a master without new settings keeps its edits by hand, and none of its services restarts.
 keeps_settings_of() { [ "$ROLE" = master ] && ! has_new_settings && ! is_changing "$1"; }
 
-# The settings of version 0.4.0 lack only `config_path`. A master gets that with its next new settings.
 keeps_containerd() {
   keeps_settings_of containerd && containerd_is_current && containerd_has_proxy || return 1
-  is_edited "$own_containerd_config" || is_edited "$containerd_config" \
-    || { [ -z "${REGISTRY_CAS:-}" ] && wanted_containerd_config | cmp -s - "$own_containerd_config"; }
+  is_edited "$own_containerd_config" || is_edited "$containerd_config"
 }
 
 keeps_kubelet() { keeps_settings_of kubelet && is_edited "$kubelet_settings" && ! kubelet_arguments_differ; }

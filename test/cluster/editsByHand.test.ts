@@ -7,13 +7,13 @@ const manifests = "/etc/kubernetes/manifests";
 const accept = "/usr/local/lib/kubeadm-ha/step accept-changes </dev/null";
 const bothFolders = /etcd has its data in \/var\/lib\/etcd-moved, and would be started on \/var\/lib\/etcd,/;
 
-// An update from 0.4.0 runs the step that changes control planes. One from 0.5.0 does not.
+// An update from 0.4.0 runs the step that changes control planes.
 describePart("edits by hand on the only master", { hosts: ["m1", "w1"], createdBy: "1722078b" }, () => {
-    const processes = () => on("m1", "pgrep -l -x 'containerd|kubelet|etcd|kube-(apiserver|scheduler|controller)'");
+    const processes = () => on("m1", "pgrep -l -x 'kubelet|etcd|kube-(apiserver|scheduler|controller)'");
     const secret = (name) => cluster.kubectl("get", "secret", name, "-o=jsonpath={.data.it}");
     const verbose = () => ({ clusterConfiguration: { scheduler: { extraArgs: [{ name: "v", value: "1" }] } } });
 
-    it("survive an update of kubeadm-ha and a pause, which restart nothing", async () => {
+    it("survive an update of kubeadm-ha and a pause, which restart neither kubelet nor the control plane", async () => {
         await on("m1", `echo '# mine' >>${manifests}/kube-scheduler.yaml`);
         await moveEtcd("accepted");
         await on("m1", accept);

@@ -19,8 +19,8 @@ const stepsOnWorker: Record<string, string[]> = {
     "05c9130": ["hold", "hold", "maintain", "prepare"],
     "0.3.0": ["maintain", "prepare"],
     "0.4.0": ["maintain", "prepare"],
-    "0.5.0": ["prepare"],
-    "0.6.0": [],
+    "0.5.0": ["maintain", "prepare"],
+    "0.6.0": ["maintain", "prepare"],
 };
 
 for (const version of releases) {

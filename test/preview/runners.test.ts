@@ -141,8 +141,9 @@ for (const runner of ["command", "plugin"]) {
         });
 
         it("runs replaced steps again with the new key, and wipes nothing", () => {
-            const ran = up(...["**-host", "**-found", "**-join", "**-lb-*"].flatMap((urn) => ["--replace", urn]));
-            assert.deepEqual(ran.m1, ["prepare", "found", "join"]);
+            const urns = ["**-host", "**-found", "**-stage", "**-join", "**-kubeadm-addons", "**-lb-*"];
+            const ran = up(...urns.flatMap((urn) => ["--replace", urn]));
+            assert.deepEqual(ran.m1.sort(), ["follow-addons", "found", "join", "prepare", "stage"]);
             assert.doesNotMatch(JSON.stringify(ran), /leave|reset|remove/);
         });
 

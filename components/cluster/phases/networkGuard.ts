@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { pausedWorkers } from "../../../config/pools";
 import { masked } from "../../../config/validation/secrets";
 import { isRelease } from "../../addons/inUse";
 import { Manifest } from "../../addons/manifest";
@@ -10,12 +11,11 @@ import {
     retriesAfter,
 } from "../../addons/networkRecord";
 import { listFile } from "../../hostFiles/delivery";
-import { pausedNodesFile } from "../../hostFiles/pausedNodes";
 import { shortDigest } from "../../hostFiles/shortDigest";
 import { Bookkeeping } from "../../pulumi/bookkeeping";
 import { revealed } from "../../pulumi/markedSecrets";
 import { resolved } from "../../pulumi/resolved";
-import type { PreviousCluster } from "../previousCluster";
+import { leavingNodes, type PreviousCluster } from "../previousCluster";
 import type { Run } from "../run";
 
 /**
@@ -120,8 +120,14 @@ export class NetworkGuard {
 
     private async runScript(part: "begin" | "end"): Promise<true> {
         const { plan, anyMaster, cluster, checked } = this.run;
-        const objects = listFile("network-objects", restoredObjects((await checked).previous.network));
-        const command = await this.run.scriptCommand(`guard-network ${part}`, [objects, ...pausedNodesFile(plan)]);
+        const { previous } = await checked;
+        // The script leaves these alone. A node that leaves has not got new images either.
+        const leftOut = [...pausedWorkers(plan), ...leavingNodes(plan, previous)].map(({ name }) => name);
+        const files = [
+            listFile("network-objects", restoredObjects(previous.network)),
+            listFile("paused-nodes", leftOut),
+        ];
+        const command = await this.run.scriptCommand(`guard-network ${part}`, files);
         try {
             await anyMaster.kubectl("get --raw /readyz"); // finds a master that works
             await anyMaster.runOnce(command, (words) => void pulumi.log.info(masked(words), cluster, undefined, true));

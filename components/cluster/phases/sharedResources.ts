@@ -41,7 +41,7 @@ export function createSharedResources(run: Run, waits: RolloutWaits, allowed: Pr
     const kubeconfig = pki.adminKubeconfig(plan.endpoint);
     return {
         ...forSteps,
-        isRecovered: recovery !== undefined,
+        existing: run.afterChecks(({ previous }) => previous),
         wholeCluster: firstMaster.id,
         inspected: adoption?.inspected,
         planned: run.planned,

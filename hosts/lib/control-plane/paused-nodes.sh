@@ -14,9 +14,11 @@ readonly paused_nodes=/run/kubeadm-ha/paused-nodes
 # Of a pod template that leaves paused nodes out.
 readonly pause_annotation=kubeadm-ha/beside-paused-nodes
 
-# Prints the patch with which a DaemonSet replaces no pod by itself.
+# Prints the patch with which a DaemonSet replaces no pod by itself. It differs when a pause ends, because that node's pod is outdated.
 rollout_beside_paused() {
-  echo "{\"spec\":{\"updateStrategy\":{\"type\":\"OnDelete\"},\"template\":{\"metadata\":{\"annotations\":{\"$pause_annotation\":\"yes\"}}}}}"
+  local digest
+  digest=$(sha256sum <"$paused_nodes" | cut -c 1-16)
+  echo "{\"spec\":{\"updateStrategy\":{\"type\":\"OnDelete\"},\"template\":{\"metadata\":{\"annotations\":{\"$pause_annotation\":\"$digest\"}}}}}"
 }
 
 # kube_proxies ANNOTATION: prints "NODE,POD,True|False,VALUE" for each pod of kube-proxy that stays, on a node that is not paused.

@@ -7,6 +7,7 @@
 readonly lib_containerd_config=1
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/node/identity.sh"
+. "$STEP_LIB/node/image-sync.sh"
 . "$STEP_LIB/node/images.sh"
 . "$STEP_LIB/node/registry-folders.sh"
 . "$STEP_LIB/packages/manager.sh"
@@ -40,21 +41,32 @@ make_containerd_config() {
   drop_new_config
   wanted_containerd_config >"$own_containerd_config.new"
   imports_own_config "$containerd_config" || make_main_config
+  add_image_sync
   add_registry_folders
   umask 022
 }
 
 drop_new_config() { rm -rf {"$found_containerd_config","$own_containerd_config","$containerd_config"}.new "$containerd_check"; }
 
+# An import that overrides it would be refused, although the node works.
+add_image_sync() {
+  local before
+  dump_new_config && ! verifies_images "$new_config_dump" || return 0
+  before=$(<"$own_containerd_config.new")
+  with_image_sync "$before" >"$own_containerd_config.new"
+  { dump_new_config && syncs_images "$new_config_dump"; } || echo "$before" >"$own_containerd_config.new"
+}
+
 # Sets config_path, unless the stack or the host has decided otherwise. Only the host knows whether it has mirrors.
 add_registry_folders() {
-  local folders table='[plugins."io.containerd.cri.v1.images".registry]'
+  local before folders table='[plugins."io.containerd.cri.v1.images".registry]'
   ! grep -qxF "$table" "$own_containerd_config.new" && dump_new_config || return 0
   folders=$(missing_registry_folders "$new_config_dump")
   [ -n "$folders" ] || return 0
+  before=$(<"$own_containerd_config.new")
   printf '%s\nconfig_path = "%s"\n' "$table" "$folders" >>"$own_containerd_config.new"
   # An import that overrides it would be refused, although the node works.
-  { dump_new_config && [ "$(registry_folders "$new_config_dump")" = "$folders" ]; } || wanted_containerd_config >"$own_containerd_config.new"
+  { dump_new_config && [ "$(registry_folders "$new_config_dump")" = "$folders" ]; } || echo "$before" >"$own_containerd_config.new"
 }
 
 # The sandbox image is the one that this version of kubeadm expects.

@@ -42,6 +42,11 @@ describe("the pods of an add-on that changes", () => {
             assert.match(call("verdict_on", pods, "old a ready 0 - -", nodes, lacking), verdict));
     }
 
+    it("may lack a bundle's image on a node that leaves", () => {
+        const pods = "new a unready 0 it ImagePullBackOff, next b unready 2 it Error";
+        assert.equal(call("excuse_missing_image <<<", pods), pods.replace("unready", "ready"));
+    });
+
     const former = "a1 a ready, b1 b ready, c1 c ready, d1 d unready";
     const pods = "a1 a ready, b2 b ready, c2 c unready, d1 d unready, e1 e ready";
 
