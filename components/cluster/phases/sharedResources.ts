@@ -48,7 +48,7 @@ export function createSharedResources(run: Run, waits: RolloutWaits, allowed: Pr
     const restoreKeys = keepRestoreKeys(run, encryption);
     return {
         ...forSteps,
-        isRecovered: recovery !== undefined,
+        existing: run.afterChecks(({ previous }) => previous),
         wholeCluster: firstMaster.id,
         inspected: adoption?.inspected,
         planned: run.planned,
