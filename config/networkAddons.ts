@@ -88,6 +88,21 @@ export const networkAddons: Record<NetworkAddonName, NetworkAddon> = {
     },
 };
 
+/** kube-network-policies, which enforces NetworkPolicies beside flannel (components/addons/policyAgent.ts). */
+export const policyAgent: Record<"name" | "namespace" | "version" | "image" | "archive", string> = {
+    name: "kube-network-policies",
+    namespace: "kube-flannel",
+    version: "1.2.0",
+    image: "registry.k8s.io/networking/kube-network-policies:v1.2.0",
+    /** Its file in a bundle. */
+    archive: "images/policies.tar",
+};
+
+/** Whether the stack installs that agent. Calico and Cilium enforce policies themselves. */
+export function hasPolicyAgent({ cni, policies }: { cni: string | object; policies?: boolean }): boolean {
+    return cni === "flannel" && policies !== false;
+}
+
 /** The add-on that `network.cni` names; undefined for `none` and for the user's manifest. */
 export function namedAddon(cni: string | object): NetworkAddonName | undefined {
     return networkAddonNames.find((name) => name === cni);

@@ -25,7 +25,7 @@ export const policies: [number: string, subject: string][] = [
     ["5.2.10", "which namespaces permit Windows HostProcess containers"],
     ["5.2.11", "which namespaces permit hostPath volumes"],
     ["5.2.12", "which namespaces permit host ports"],
-    ["5.3.1", "the network add-on supports network policies; flannel does not"],
+    ["5.3.1", "network policies are enforced, which verify tests"],
     ["5.3.2", "each namespace has network policies"],
     ["5.4.1", "pods read Secrets from files, not from variables"],
     ["5.4.2", "whether Secrets should be outside the cluster"],

@@ -2,7 +2,7 @@ import { byFamily } from "../../config/schema/families";
 import type { KubernetesObject } from "./manifest";
 
 const version = "v0.28.10";
-const flannelImage = `ghcr.io/flannel-io/flannel:${version}`;
+export const flannelImage: string = `ghcr.io/flannel-io/flannel:${version}`;
 const cniPluginImage = "ghcr.io/flannel-io/flannel-cni-plugin:v1.9.1-flannel3";
 
 const namespace = "kube-flannel";

@@ -28,7 +28,7 @@ const marked: Record<ChangeMark, string[]> = {
         "pools",
         "kubeadm.nodeRegistration",
         ...below(["etcd"], "version", "extraArgs", "certificates", "endpoints", "caFile", "certificateFile"),
-        ...below(["network"], "cni", "cniValues", "cniEnv", "cniSource", "removeCni"),
+        ...below(["network"], "cni", "policies", "cniValues", "cniEnv", "cniSource", "removeCni"),
         ...below(["addons[]"], "name", "chart", "repository", "version", "namespace", "values", "manifest"),
         ...below(["addons[]"], "valuesFiles", "waitSeconds"),
         "drain",

@@ -29,6 +29,13 @@ export const network = z.strictObject({
         .describe(
             "Network add-on: `flannel`, `calico`, `cilium`, `none`, or `{ manifest: file or URL }`. To change the add-on of a running cluster, also set `removeCni`.",
         ),
+    policies: z
+        .boolean()
+        .optional()
+        .describe(
+            "Whether NetworkPolicies are enforced with `cni: flannel`. Default: yes, except in a running cluster that has policies which were never enforced.",
+        )
+        .meta({ examples: [true] }),
     cniValues: chartValues
         .meta({ examples: [{ MTU: 1400 }] })
         .optional()

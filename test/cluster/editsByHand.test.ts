@@ -19,6 +19,7 @@ describePart("edits by hand on the only master", { hosts: ["m1", "w1"], createdB
         await on("m1", accept);
         const before = await processes();
         usePackage(cluster.stack.folder);
+        cluster.change({ network: cluster.config([], []).network });
         cluster.up();
         cluster.upWithHosts({ w1: { paused: true } });
         cluster.upWithHosts({ w1: {} });

@@ -129,10 +129,10 @@ describe("three machines that serve an application @long", function () {
     });
 
     function createCluster(): void {
-        const { ssh, packages: _, containerd, kubeadm } = cluster.config([], []);
+        const { ssh, packages: _, containerd, kubeadm, network } = cluster.config([], []);
         // By default, each host measures all its containers once a second.
         const plugins = { "io.containerd.cri.v1.runtime": { stats_collect_period: "10s" } };
-        const settings = { ...atVersion(from), kubeadm, containerd: merge(containerd, { plugins }) };
+        const settings = { ...atVersion(from), kubeadm, network, containerd: merge(containerd, { plugins }) };
         writeFileSync(file("lab.yaml"), stringify(settings));
         rmSync(file("Pulumi.yaml"));
         rmSync(file("index.js"));

@@ -18,6 +18,7 @@ clear_packet_rules() {
     for table in kube-proxy "${addon_nft_tables[@]}"; do
       for family in ip ip6 arp; do nft delete table "$family" "$table" 2>/dev/null || true; done
     done
+    nft delete table inet kube-network-policies 2>/dev/null || true
   fi
 }
 

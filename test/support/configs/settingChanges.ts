@@ -118,6 +118,7 @@ export function settingChanges(folder: string): Map<string, SettingChange> {
             { "network.cni": "flannel" },
             below("clientAccess", { endpoint: "example.org:443", proxyUrl: "socks5://127.0.0.1:1080" }),
         ),
+        ...changes({ "network.cni": "flannel" }, { "network.policies": false }),
         ...changes({}, { "ssh.hostKeys": "firstUse", allowLossOf: ["m1"], "kubeadm.bindPort": 6444 }),
         ...changes({ ...withWorker, pools: { gpu: {} }, "workers[].pool": "gpu" }, { pools }),
         ...changes({ ...withWorker, pools }, { "workers[].pool": "gpu" }),

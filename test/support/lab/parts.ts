@@ -70,7 +70,8 @@ async function provide(needs: Needs): Promise<void> {
         await removeSharedCluster();
         cluster = new UserCluster("shared");
         usePackage(cluster.stack.folder, createdBy);
-        await cluster.init(hosts ?? (application ? ["m1", "w1", "w2"] : ["m1"]), atVersion(version));
+        const known = createdBy ? { network: undefined } : {}; // earlier releases refuse the lab's `network.policies`
+        await cluster.init(hosts ?? (application ? ["m1", "w1", "w2"] : ["m1"]), { ...atVersion(version), ...known });
     } else if (hosts) {
         await cluster.keepOnly(hosts);
     }

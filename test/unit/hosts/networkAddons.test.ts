@@ -45,7 +45,12 @@ describe("network add-ons on hosts", () => {
         );
         assert.equal(stderr, "");
         const calls = ["link delete flannel.1", "link delete vxlan.calico", "link delete cilium_host"];
-        for (const call of [...calls, "delete table ip kube-proxy", "delete table ip calico"]) {
+        for (const call of [
+            ...calls,
+            "delete table ip kube-proxy",
+            "delete table ip calico",
+            "delete table inet kube-network-policies",
+        ]) {
             assert.ok(stdout.split("\n").includes(call), call);
         }
         assert.deepEqual(
