@@ -16,7 +16,7 @@ export interface HostAnswer {
     nodes: NodeAnswer[];
     /** From such a master, too: all DaemonSets, and the Deployments in kube-system and beside the network add-on. */
     workloads: WorkloadAnswer[];
-    /** Pods of the add-on, kube-proxy and DNS. Only of workloads that lack a ready pod somewhere. */
+    /** Pods of the add-on, kube-proxy, DNS and the policy agent. Only of workloads that lack a ready pod somewhere. */
     pods: PodAnswer[];
     /** Why DaemonSets and ReplicaSets could not create a pod, oldest first. Undefined if there are none. */
     refusals?: { namespace: string; name: string; message: string }[];
@@ -25,7 +25,7 @@ export interface HostAnswer {
 }
 
 export interface WorkloadAnswer {
-    part: "addon" | "proxy" | "dns" | "other";
+    part: "addon" | "proxy" | "dns" | "policies" | "other";
     kind: string;
     namespace: string;
     name: string;

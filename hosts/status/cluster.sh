@@ -5,12 +5,13 @@
 #   node-detail NAME KEYS-OF-ANNOTATIONS WHY-IT-IS-NOT-READY CREATED LAST-HEARTBEAT EXCLUDED-BY POD-RANGE
 #                     EXCLUDED-BY has the field managers of the label exclude-from-external-load-balancers
 #   workload PART KIND NAMESPACE NAME DESIRED READY SELECTOR
-#                     PART is addon, proxy, dns or other. Any DaemonSet on the hosts' network that mounts /etc/cni/net.d is
+#                     PART is addon, proxy, dns, policies or other. Any DaemonSet on the hosts' network that mounts /etc/cni/net.d is
 #                     a part of the add-on, whoever has installed it. So is the agent of flannel, Calico or Cilium
 #   pod NAMESPACE/WORKLOAD NAME NODE ready|unready|ending CREATED REASON
 #   refused NAMESPACE NAME MESSAGE   a DaemonSet or ReplicaSet could not create a pod. Only if a workload above lacks one
 #   sandbox NAMESPACE/POD NODE CREATED MESSAGE   a pod that has failed to get its network, and still has no address
-#   fact KEY VALUE    dns-service, dns-endpoint, proxy-settings, cilium-replaces-proxy, cni-file, and pod-network: read or unread
+#   fact KEY VALUE    dns-service, dns-endpoint, proxy-settings, cilium-replaces-proxy, cni-file, policies (their number),
+#                     other-policy-agent, without-queue (Nodes), and pod-network: read or unread
 
 templates=$(dirname "${BASH_SOURCE[0]}")
 . "$templates/../lib/node/manifests.sh"
@@ -43,6 +44,7 @@ pod_network() {
   done < <(awk -F '\t' '$2 == "addon" && $4 != "kube-system" && !seen[$4]++ { print $4 }' <<<"$daemon_sets")
   list_pods "$1" <<<"$workloads" || return
   list_failed_sandboxes || return
+  tell_policies <<<"$daemon_sets" || return
   awk -F '\t' '$2 == "proxy" && $6 > 0 { exit 1 }' <<<"$daemon_sets" && { tell_proxy_settings || return; }
   printf 'fact\tcni-file\t%s\n' "$(find /etc/cni/net.d -maxdepth 1 -regex '.*\.\(conf\|conflist\|json\)' -printf '%f\n' | sort | sed -n 1p)"
 }
@@ -62,7 +64,7 @@ list_workloads() { ask_in_time get "$@" --output "go-template-file=$templates/wo
 list_pods() {
   local part kind namespace name desired ready selector
   while IFS=$'\t' read -r _ part kind namespace name desired ready selector; do
-    [[ $part =~ ^(addon|proxy|dns)$ && $desired != 0 && -n $selector ]] || continue
+    [[ $part =~ ^(addon|proxy|dns|policies)$ && $desired != 0 && -n $selector ]] || continue
     [[ $ready != "$desired" || ($part != dns && $ready != "$1") ]] || continue
     ask_in_time get pods --namespace "$namespace" --selector "${selector%,}" --field-selector status.phase!=Failed,status.phase!=Succeeded \
       --output "go-template-file=$templates/pods.template" | sed "s#^#pod\t$namespace/$name\t#" || return
@@ -80,6 +82,19 @@ list_failed_sandboxes() {
   ask_in_time get pods --all-namespaces --field-selector status.phase=Pending,status.podIP= \
     --output 'jsonpath={range .items[*]}{.metadata.uid}{"\t"}{.metadata.namespace}/{.metadata.name}{"\t"}{.spec.nodeName}{"\t"}{.metadata.creationTimestamp}{"\n"}{end}' \
     | awk -F '\t' -v OFS='\t' 'NR == FNR { said[$1] = $2; next } said[$1] ~ /network/ { print "sandbox", $2, $3, $4, said[$1] }' <(echo "$events") -
+}
+
+# Counts the NetworkPolicies, except that of `verify`. If the agent among the workloads on stdin lacks a pod, tells where its init
+# container has found no support in the kernel (components/addons/policyAgent.ts).
+tell_policies() {
+  local names exits
+  if awk -F '\t' '$2 == "policies" && $6 != $7 { found = 1 } END { exit !found }'; then
+    exits=$(ask_in_time get pods --namespace kube-flannel --selector app=kube-network-policies --output \
+      'jsonpath={range .items[*]}{.spec.nodeName} {.status.initContainerStatuses[0].state.terminated.exitCode} {.status.initContainerStatuses[0].lastState.terminated.exitCode}{"\n"}{end}') || return
+    printf 'fact\twithout-queue\t%s\n' "$(awk '$2 == 1 { print $1 }' <<<"$exits" | paste -sd ' ')"
+  fi
+  names=$(ask_in_time get networkpolicies --all-namespaces --selector '!kubeadm-ha/verify' --output name) || return
+  printf 'fact\tpolicies\t%s\n' "$(wc -w <<<"$names")"
 }
 
 # Tells whether a cluster lacks kube-proxy on purpose. Source: https://docs.cilium.io/en/stable/network/kubernetes/kubeproxy-free/
