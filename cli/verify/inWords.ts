@@ -3,11 +3,12 @@ import { table } from "../table";
 import type { Probe, ProbeResult } from "./probes";
 import type { NodeResult } from "./verify";
 
-const columns: [Probe["kind"], string][] = [
+const allColumns: [Probe["kind"], string][] = [
     ["pod", "other pods"],
     ["service", "Service"],
     ["dns", "DNS"],
     ["api", "API server"],
+    ["policy", "NetworkPolicy"],
 ];
 
 /** With more nodes, those that pass share one line. */
@@ -15,6 +16,8 @@ const namedNodes = 20;
 
 /** Renders a table of what each node's pod has reached, then the findings. */
 export function inWords(nodes: NodeResult[], findings: Map<string, Finding[]>): string {
+    const hasPolicy = nodes.some(({ probes }) => probes.some(({ kind }) => kind === "policy"));
+    const columns = allColumns.filter(([kind]) => hasPolicy || kind !== "policy");
     const passes = ({ name, probes }: NodeResult): boolean =>
         worstOf(findings.get(name)) === "green" && probes.every(isOk);
     const row = (node: NodeResult, title = node.name): string[] => [

@@ -211,7 +211,7 @@ function faultyNodes(
     return faulty;
 }
 
-/** Judges the Service, DNS and the API server. Leaves out what follows from a failure that is reported already. */
+/** Judges the Service, DNS, the API server and the policy. Leaves out what follows from a failure that is reported already. */
 function services(nodes: NodeResult[], network?: PodNetwork): Blame[] {
     const failure = ({ probes }: NodeResult, kind: Probe["kind"]): ProbeResult | undefined =>
         probes.find((probe) => probe.kind === kind && probe.result !== "ok");
@@ -278,6 +278,22 @@ function services(nodes: NodeResult[], network?: PodNetwork): Blame[] {
                     words: "a firewall drops packets from pods to the API servers' port on the masters",
                     advice: "allow them: docs/hosts.md, What pods need",
                 },
+        ),
+        ...blame(
+            "policy",
+            () => true,
+            "is not stopped by a NetworkPolicy",
+            (name) =>
+                problemOf(network?.policies, name) ??
+                (network?.addon.name === "flannel" && !network.policies
+                    ? {
+                          words: "no agent enforces policies beside flannel",
+                          advice: "set 'network.policies: true', and run 'pulumi up --refresh'",
+                      }
+                    : {
+                          words: "the network add-on or its agent does not enforce policies",
+                          advice: `follow the advice of '${commandLine("status")}'; if it has none, see the log of the add-on's pod on this node`,
+                      }),
         ),
         ...blame(
             "dns",

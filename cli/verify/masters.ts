@@ -3,7 +3,7 @@ import { commandLine } from "../../config/commandLine";
 import { label } from "./objects";
 import type { RunScript } from "./scripts";
 
-type Action = "look" | "create" | "list" | "remove";
+type Action = "look" | "create" | "list" | "deny" | "remove";
 
 /** Reaches the API through SSH and a master's own kubectl (hosts/verify/objects.sh), so that this machine needs neither. */
 export class Masters {
@@ -40,7 +40,8 @@ export class Masters {
                 `No master is part of the cluster yet (${this.names.join(", ")}), so there is nothing to verify. Run 'pulumi up' first.`,
             );
         }
-        const what = action === "look" ? "list the Nodes" : `${action} the test pods in kube-system`;
+        const verb = action === "deny" ? "isolate" : action;
+        const what = action === "look" ? "list the Nodes" : `${verb} the test pods in kube-system`;
         throw new Error(
             [
                 `No master could ${what}:`,

@@ -1,10 +1,11 @@
 import { type Family, familyOf } from "../../config/schema/families";
 import { hostAndPortOf } from "../../config/schema/formats";
 import type { TestPod } from "./listing";
+import { port } from "./objects";
 
-/** What a pod tries to reach. */
+/** What a pod tries to reach. "policy" succeeds if it does not. */
 export interface Probe {
-    kind: "pod" | "service" | "dns" | "api";
+    kind: "pod" | "service" | "dns" | "api" | "policy";
     family: Family;
     /** Node of the other pod. */
     peer?: string;
@@ -23,6 +24,8 @@ export interface ProbeResult extends Probe {
 export interface PlannedProbe extends Probe {
     /** For hosts/verify/pod.sh. */
     line: string;
+    /** The address and the port of a TCP server that it connects to, if that is always the same. */
+    target?: [string, number];
 }
 
 export interface Targets {
@@ -59,18 +62,22 @@ function probesInFamily(pod: TestPod, others: TestPod[], service: string, target
     };
     return [
         ...others.flatMap(({ node, addresses }) =>
-            inFamily(addresses).map((address) => ({ ...probe("pod", address, node), peer: node })),
+            inFamily(addresses).map(
+                (address): PlannedProbe => ({ ...probe("pod", address, node), peer: node, target: [address, port] }),
+            ),
         ),
         probe("service", service, ...(others.length > 0 ? [pod.node] : [])),
         probe("dns", targets.name, service),
-        ...inFamily(targets.apiServer).map((address) => probe("api", hostAndPortOf(address, 443))),
+        ...inFamily(targets.apiServer).map(
+            (address): PlannedProbe => ({ ...probe("api", hostAndPortOf(address, 443)), target: [address, 443] }),
+        ),
     ];
 }
 
 /** Reads what hosts/verify/pod.sh has printed. */
 export function resultsOf(probes: PlannedProbe[], stdout: string): ProbeResult[] {
     const lines = stdout.split("\n").map((line) => line.split("\t"));
-    return probes.map(({ line: _, ...probe }, index): ProbeResult => {
+    return probes.map(({ line: _, target: __, ...probe }, index): ProbeResult => {
         const [, result, one, other] = lines.find(([number]) => number === String(index)) ?? [];
         if (result === "small") {
             return { ...probe, result, largest: Number(one), full: Number(other) };

@@ -10,7 +10,8 @@ import { familyOf } from "../../config/schema/families";
 import { type Listing, listingOf, type TestPod } from "./listing";
 import { Masters } from "./masters";
 import { backEndsOf, objectsOf, port, serviceName } from "./objects";
-import { type ProbeResult, probesOf, resultsOf } from "./probes";
+import { deniedProbesOf, promisesEnforcement } from "./policies";
+import { type PlannedProbe, type ProbeResult, probesOf, resultsOf } from "./probes";
 import type { RunScript } from "./scripts";
 
 export interface Verification {
@@ -68,7 +69,10 @@ export class Verifier {
                 const listing = await this.started(nodes);
                 const listening = await this.listen(listing.pods);
                 if (listening.length > 0) {
-                    await this.probe(listening, listing, hasDns);
+                    const denied = await this.probe(listening, listing, hasDns);
+                    if (promisesEnforcement(this.plan, before, this.networkOf(before))) {
+                        await this.probePolicy(listening, denied);
+                    }
                     this.excuseService(nodes);
                 }
             });
@@ -132,7 +136,7 @@ export class Verifier {
 
     private async withPods(nodes: string[], work: () => Promise<void>): Promise<void> {
         const { patience, say } = this.options;
-        const lifetime = 300 + nodes.length + (Math.ceil(nodes.length / hostsAtOnce) + 1) * (patience + podStart);
+        const lifetime = 300 + nodes.length + (2 * Math.ceil(nodes.length / hostsAtOnce) + 1) * (patience + podStart);
         const { service, others } = objectsOf(
             this.id,
             nodes,
@@ -194,8 +198,11 @@ export class Verifier {
         return pods.filter(({ node }) => answers.has(node));
     }
 
-    /** @param hasDns if not, DNS gets one attempt, and counts only if some other server answers */
-    private async probe(pods: TestPod[], { services }: Listing, hasDns: boolean): Promise<void> {
+    /**
+     * Returns the probes that a policy must stop, by node.
+     * @param hasDns if not, DNS gets one attempt, and counts only if some other server answers
+     */
+    private async probe(pods: TestPod[], { services }: Listing, hasDns: boolean): Promise<Map<string, PlannedProbe[]>> {
         const { patience, say } = this.options;
         const own = serviceName(this.id);
         const planned = probesOf(pods, {
@@ -210,12 +217,39 @@ export class Verifier {
             ACTION: "probe",
             PROBES: planned[index].map(({ line }) => line).join("\n"),
         }));
+        const denied = new Map<string, PlannedProbe[]>();
         for (const [index, { node }] of pods.entries()) {
             const stdout = answers.get(node);
             const probes = stdout === undefined ? [] : resultsOf(planned[index], stdout);
             (this.results.get(node) as NodeResult).probes = probes.filter(
                 ({ kind, result }) => hasDns || kind !== "dns" || result === "ok",
             );
+            denied.set(node, deniedProbesOf(planned[index], probes, patience));
+        }
+        return denied;
+    }
+
+    private async probePolicy(pods: TestPod[], denied: Map<string, PlannedProbe[]>): Promise<void> {
+        const { patience, say } = this.options;
+        const probesOn = (node: string): PlannedProbe[] => denied.get(node) ?? [];
+        const { allowing } = parseAnswer(await this.masters.do("deny", { POLICY: serviceName(this.id) })).facts;
+        say("Probes whether a NetworkPolicy stops the pods …");
+        const tested = pods.filter(({ node }) => probesOn(node).length > 0);
+        const answers = await this.inPods(tested, patience, ({ node }) => ({
+            ACTION: "probe",
+            PROBES: probesOn(node)
+                .map(({ line }) => line)
+                .join("\n"),
+        }));
+        for (const [node, stdout] of answers) {
+            const results = resultsOf(probesOn(node), stdout);
+            if (allowing && results.some(({ result }) => result !== "ok")) {
+                say(
+                    `${node}: enforcement is not tested, because the policy kube-system/${allowing} may allow the probe.`,
+                );
+            } else {
+                this.results.get(node)?.probes.push(...results);
+            }
         }
     }
 

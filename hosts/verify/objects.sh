@@ -4,8 +4,10 @@
 #   ACTION    look    prints what hosts/status/cluster.sh does, or "fact membership none" on a host that has not joined
 #             create  removes the objects of earlier runs, and creates SERVICE and then OBJECTS
 #             list    prints this run's objects, as soon as all pods have an address, or after WAIT seconds
+#             deny    makes this run's policy deny all egress. Prints "fact allowing NAME" for a policy that may overrule that
 #             remove  removes this run's objects. Prints "replaced" if another run has done that
 #   LABEL, RUN         the key and the value of the objects' label
+#   POLICY             the name of this run's policy
 #   SERVICE, OBJECTS   JSON. @IMAGE@ stands for the sandbox image, and @OWNER@ for the uid of the Service
 # list prints lines with fields separated by tabs:
 #   service NAME ADDRESSES
@@ -57,6 +59,13 @@ list() {
 list_objects() { in_namespace 30 get "$@" --output "go-template-file=$here/objects.template"; }
 
 has_waiting_pod() { awk -F '\t' '$1 == "pod" && $5 == "" && $7 == "" { found = 1 } END { exit !found }'; }
+
+# Policies only add to each other.
+deny() {
+  in_namespace 30 patch networkpolicy "$POLICY" --type merge --patch '{"spec":{"egress":null}}' >/dev/null
+  in_namespace 30 get networkpolicies --output 'go-template=
+    {{- range .items}}{{if and .spec.egress (not .spec.podSelector)}}fact{{"\t"}}allowing{{"\t"}}{{.metadata.name}}{{"\n"}}{{end}}{{end}}'
+}
 
 remove() {
   local removed

@@ -48,6 +48,7 @@ probe() {
   while read -r kind family seconds target more; do
     case $kind in
       api) printf '%s\t%s\n' "$number" "$(probe_api_server "$seconds" "$target")" ;;
+      policy) printf '%s\t%s\n' "$number" "$(in_pod perl "$here/probe.pl" policy "$family" "$seconds" "$target" "$more")" ;;
       dns) printf '%s\t%s\n' "$number" "$(in_pod perl "$here/probe.pl" dns "$family" "$seconds" "$(name_server)" 53 "$target" "$more")" ;;
       *) printf '%s\t%s\n' "$number" "$(in_pod perl "$here/probe.pl" "$kind" "$family" "$seconds" "$target" "$PORT" "$more")" ;;
     esac &

@@ -3,6 +3,7 @@
 #   pod … NODE           listen.pl of that node answers there, also to packets of the full size
 #   service … [NODE]     listen.pl answers there, from a different node than NODE
 #   dns … NAME WANTED    the server there resolves NAME to the address WANTED
+#   policy               no TCP connection comes about
 # Prints fields separated by tabs: "ok", "failed REASON", "own" (only NODE answers), or "small LARGEST FULL" (sizes of packets).
 # Uses only modules of perl-base, which is on every Debian and Ubuntu.
 use strict;
@@ -89,6 +90,16 @@ sub service {
     return $is_other->($nodes[-1]) ? 'ok' : 'own';
 }
 
+# A single lost packet must not pass for a policy, so several connections are opened.
+sub policy {
+    my $select = IO::Select->new(map { open_socket(SOCK_STREAM) } 1 .. $connections);
+    while (my ($socket) = $select->can_write(2)) {
+        return ('failed', "it still connects to $address") if getpeername $socket;
+        $select->remove($socket);
+    }
+    return 'ok';
+}
+
 # Source: RFC 1035, section 4.1
 sub dns {
     my ($name, $wanted) = @words;
@@ -103,7 +114,7 @@ sub dns {
     return ('failed', "$address answers " . ($codes{$code} // "with the error $code"));
 }
 
-my $attempt = { pod => \&pod, service => \&service, dns => \&dns }->{$kind};
+my $attempt = { pod => \&pod, service => \&service, dns => \&dns, policy => \&policy }->{$kind};
 my $end = time + $seconds;
 my @result;
 while (1) {

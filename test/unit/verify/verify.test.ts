@@ -110,14 +110,14 @@ describe("verify", () => {
                 ? (nodes.includes(from) || nodes.includes(to)) && lost
                 : (nodes.includes(from) && { service: "own", dns: lost, api: "ok" }[kind]) || false;
 
-    it("passes with one node, and with many at five probes and two logins for each", async () => {
+    it("passes with one node, and with many at six probes and three logins for each", async () => {
         assert.deepEqual(await sized(1).findings(), []);
         const cluster = sized(120);
         const verification = await cluster.verify();
-        assert.deepEqual([cluster.probes, cluster.actions.length], [5 * 120, 2 * 120 + 4]);
+        assert.deepEqual([cluster.probes, cluster.actions.length], [6 * 120, 3 * 120 + 5]);
         assert.match(
             inWords(verification.nodes, judge(verification)),
-            /^m1 … w119 \(120\)( +ok){4}\n\nThe pod network works.$/m,
+            /^m1 … w119 \(120\)( +ok){5}\n\nThe pod network works.$/m,
         );
     });
 
@@ -177,7 +177,7 @@ describe("verify", () => {
     it("reports a missing kube-proxy once, although DNS and the API server fail, too", async () => {
         const cluster = sized(3);
         cluster.workloads.splice(1, 1);
-        cluster.fault = (kind) => kind !== "pod" && lost;
+        cluster.fault = (kind) => ["service", "dns", "api"].includes(kind) && lost;
         assert.match(
             (await cluster.findings()).join("\n"),
             /^: on all nodes, a pod does not reach a new Service .* kube-proxy is missing.*$/,
@@ -195,6 +195,35 @@ describe("verify", () => {
             assert.match((await cluster.findings()).join("\n"), words);
         });
     }
+
+    it("names the nodes on which a policy stops nothing, with the cause that status knows", async () => {
+        const cluster = sized(3);
+        cluster.fault = (kind) => kind === "policy" && "failed\tit still connects";
+        assert.match((await cluster.findings()).join("\n"), /^: on all nodes, a pod is not stopped .* no agent .*$/);
+        cluster.workloads.push("policies DaemonSet kube-flannel kube-network-policies");
+        cluster.edit = (line) => line.replace(/(network-policies\t3)\t3/, "$1\t2\nfact\twithout-queue\tw1");
+        cluster.fault = (kind, from) => kind === "policy" && from === "w1" && "failed\tit still connects";
+        assert.match((await cluster.findings()).join("\n"), /^w1: its pod is not stopped .* no module nft_queue$/);
+    });
+
+    it("blames no node if a policy of the user may allow the probe", async () => {
+        const cluster = sized(2);
+        cluster.fault = (kind) => kind === "policy" && "failed\tit still connects";
+        cluster.outcome = (action) => action === "deny" && { stdout: "fact\tallowing\tall" };
+        assert.deepEqual(await cluster.findings(), []);
+    });
+
+    it("tests no policy where none is promised, until the cluster has one", async () => {
+        for (const network of [{ policies: false }, { cni: "none" }]) {
+            const cluster = sized(2);
+            const verification = await cluster.verify({ network });
+            assert.doesNotMatch(inWords(verification.nodes, judge(verification)), /NetworkPolicy/);
+            assert.ok(!cluster.actions.includes("deny m1"));
+            cluster.edit = (line) => line.replace("fact\tpod-network", "fact\tpolicies\t1\n$&");
+            await cluster.verify({ network });
+            assert.ok(cluster.actions.includes("deny m1"));
+        }
+    });
 
     it("passes without DNS if the settings leave it out", async () => {
         const cluster = sized(2);
@@ -222,7 +251,7 @@ describe("verify", () => {
             cluster.actions.filter((action) => action.endsWith("m1")),
             ["look m1", "listen m1"],
         );
-        assert.equal(cluster.probes, 8);
+        assert.equal(cluster.probes, 10);
     });
 
     it("names a node whose kubelet does not notice its pod", async () => {
