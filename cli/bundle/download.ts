@@ -1,6 +1,10 @@
 import { renameSync, rmSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
+import { policyAgent } from "../../config/networkAddons";
 import { officialDerivedBundle } from "../../toolchain/kubernetes/derived/sources";
+import { writeImageArchive } from "../../toolchain/kubernetes/ociImage";
+import { pullImage } from "../../toolchain/kubernetes/registry";
+import { writeSha256Sums } from "../../toolchain/kubernetes/sha256Sums";
 import { Unreachable, type Workshop } from "../../toolchain/piece";
 import { showProgress } from "../../toolchain/progressLine";
 import { createWorkshop } from "../../toolchain/workshop";
@@ -19,6 +23,11 @@ export async function downloadBundle(version: string, architecture: string, to: 
     try {
         await withWorkshop(architecture, scratch, async (workshop) => {
             await officialDerivedBundle(await releaseOf(version, workshop)).make(unfinished, workshop);
+            // The toolchain's bundle is the lab's, which does without it.
+            workshop.say(`pulls ${policyAgent.image}`);
+            const agent = await pullImage(policyAgent.image, architecture, workshop);
+            await writeImageArchive(join(unfinished, policyAgent.archive), [agent]);
+            await writeSha256Sums(unfinished);
         });
     } catch (error) {
         throw new Error(

@@ -1,7 +1,7 @@
 import { type Role, shellSettings } from "../../components/hostFiles/hostSettings";
 import { type Place, placesOf } from "../../components/hostFiles/places";
 import type { ClusterPlan } from "../../config/clusterPlan";
-import { namedAddon, networkAddons } from "../../config/networkAddons";
+import { hasPolicyAgent, namedAddon, networkAddons, policyAgent } from "../../config/networkAddons";
 import { planOfNode } from "../../config/planOfNode";
 import { bindPortOf, splitHostAndPort } from "../../config/schema/formats";
 import { valueAt } from "../../config/validation/settingPath";
@@ -62,7 +62,10 @@ export function chosenPlaces(plan: ClusterPlan, names: string[]): Place[] {
 
 function podSettings({ network }: ClusterPlan): string {
     const addon = namedAddon(network.cni);
-    return shellSettings({ CNI_FILE: addon ? networkAddons[addon].cniFile : "" });
+    return shellSettings({
+        CNI_FILE: addon ? networkAddons[addon].cniFile : "",
+        ...(hasPolicyAgent(network) && { POLICY_IMAGE: policyAgent.image, POLICY_ARCHIVE: policyAgent.archive }),
+    });
 }
 
 /** For hosts/check/registries.sh. */

@@ -1,10 +1,11 @@
 import ipaddr from "ipaddr.js";
 import type { ClusterPlan } from "../../config/clusterPlan";
-import { namedAddon } from "../../config/networkAddons";
+import { hasPolicyAgent, namedAddon } from "../../config/networkAddons";
 import { familyOf } from "../../config/schema/families";
 import type { HostReport } from "./checkReport";
 import type { Finding } from "./finding";
 import { wordsOf } from "./hostAnswer";
+import { withoutQueue } from "./networkPolicies";
 
 /** Finds what would keep pods on a new node from working (hosts/lib/node/pod-facts.sh). Only warns: the host itself can join. */
 export function podNeedsOf({ facts }: HostReport, { network }: ClusterPlan): Finding[] {
@@ -66,6 +67,9 @@ export function podNeedsOf({ facts }: HostReport, { network }: ClusterPlan): Fin
             `the kernel has no module vxlan, which ${addon} uses by default`,
             "install the kernel's additional modules",
         ]);
+    }
+    if (hasPolicyAgent(network) && facts.nft_queue === "missing") {
+        found.push([`${withoutQueue.words}, so NetworkPolicies would not be enforced here`, withoutQueue.advice]);
     }
     return found.map(([words, advice]) => ({ level: "yellow", words, advice }));
 }

@@ -1,10 +1,11 @@
 # shellcheck shell=bash
 # Checks that this host reaches the sources of its downloads, each as the step does: repositories with the package manager, and a
-# bundle with curl.
+# bundle with curl. If the stack has the agent for NetworkPolicies, POLICY_IMAGE is its image, and POLICY_ARCHIVE its file in a bundle.
 # Needs lib/core/finding.sh, lib/core/proxy.sh, lib/node/identity.sh, lib/packages/manager.sh and registries.sh.
+. "$STEP_LIB/packages/bundle-index.sh"
 
 check_sources() {
-  local registry needed=''
+  local registry needed='' wanted=''
   if [ "$PACKAGES" = bundle ]; then
     check_bundle
   else
@@ -16,6 +17,7 @@ check_sources() {
     check_repositories
     if [ "$ROLE" != etcd ]; then needed=${IMAGE_REPOSITORY:-registry.k8s.io}; fi
     needed=${needed%%/*}
+    if [ "$ROLE" != etcd ]; then wanted=${POLICY_IMAGE:-}; fi
   fi
   if ! command -v curl >/dev/null; then
     finding yellow "curl is not installed, so the registries of images were not checked"
@@ -24,7 +26,10 @@ check_sources() {
   if [ -n "$needed" ]; then check_registry "$(has_images && echo yellow || echo red)" "$needed"; fi
   while read -r registry; do
     [ "$registry" = "$needed" ] || check_registry yellow "$registry"
-  done < <(registries_with_ca)
+  done < <({
+    registries_with_ca
+    echo "${wanted%%/*}"
+  } | awk 'NF && !seen[$0]++')
 }
 
 # A missing curl has its own finding (lib/node/preflight.sh).
@@ -36,7 +41,20 @@ check_bundle() {
     refused_certificate red "$url" "$said" "if a private CA has issued it, add that CA to this host's CAs"
   elif [ "$status" != 0 ]; then
     finding red "$url cannot be read: $(curl_error "$said")" "check packages.url, and this host's name resolution, firewall and proxy (the setting 'proxy')"
+  elif [[ -n ${POLICY_ARCHIVE:-} && $ROLE != etcd ]] && bundle_lacks "$POLICY_ARCHIVE"; then
+    finding yellow "the bundle lacks the image $POLICY_IMAGE, without which NetworkPolicies are not enforced" \
+      "make a bundle with 'npx kubeadm-ha bundle $KUBERNETES_VERSION --output NEW-FOLDER', or set 'network.policies: false'"
   fi
+}
+
+# bundle_lacks FILE: fails, too, if that is not known.
+bundle_lacks() {
+  local sums
+  sums=$(with_proxy curl --fail --silent --max-time 15 "$BUNDLE_URL/SHA256SUMS") || return
+  if [ -n "$(index_in "$sums")" ]; then
+    sums=$(with_proxy curl --fail --silent --max-time 15 "$BUNDLE_URL/$(host_architecture)/SHA256SUMS") || return
+  fi
+  [[ $sums != *"$1"* ]]
 }
 
 # A host that has its packages needs no repository until its next upgrade.

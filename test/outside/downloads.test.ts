@@ -3,10 +3,13 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { accessSync, constants, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, delimiter, join } from "node:path";
+import { policyAgent } from "../../config/networkAddons";
 import { commandOnPath } from "../../toolchain/commandOnPath";
 import { goArchitecture } from "../../toolchain/go";
+import { composeImage, layerOf, writeImageArchive } from "../../toolchain/kubernetes/ociImage";
 import { newestVersion } from "../../toolchain/kubernetes/releases";
 import { checkSha256Sums } from "../../toolchain/kubernetes/sha256Sums";
+import { textEntry } from "../../toolchain/kubernetes/tar";
 import { pieceFolder } from "../../toolchain/locate";
 import { projectFolder } from "../../toolchain/projectState";
 import { imageFormats } from "../support/outside/imageFormats";
@@ -32,10 +35,11 @@ describe("toolchain downloads from simulated official sites", function () {
         folder = mkdtempSync(join(tmpdir(), "outside-"));
         const files = join(folder, "files");
         await publishReleases(files, releases);
-        await publishImages(
-            files,
-            archives.map((archive) => join(pieceFolder("bundle"), archive)),
-        );
+        const agent = join(folder, "agent.tar");
+        const spec = { architecture: goArchitecture(), created: newestVersion.released, config: { Entrypoint: [] } };
+        const layers = [await layerOf([textEntry("bin/netpol", "")])];
+        await writeImageArchive(agent, [composeImage({ name: policyAgent.image, layers, ...spec })]);
+        await publishImages(files, [...archives.map((archive) => join(pieceFolder("bundle"), archive)), agent]);
         for (const empty of ["bin", "home"]) {
             mkdirSync(join(folder, empty));
         }
@@ -124,7 +128,7 @@ describe("toolchain downloads from simulated official sites", function () {
             }
         });
 
-        it("makes the same bundle with the command `bundle`", () => {
+        it("makes the same bundle with the command `bundle`, and adds the policy agent", () => {
             const output = join(folder, "bundle");
             execFileSync("tsx", ["cli/main.ts", "bundle", newestVersion.kubernetes, "--output", output], {
                 cwd: projectFolder,
@@ -132,7 +136,8 @@ describe("toolchain downloads from simulated official sites", function () {
                 stdio: "pipe",
             });
             const sums = (bundle: string) => readFileSync(join(bundle, "SHA256SUMS"), "utf8");
-            assert.equal(sums(join(output, goArchitecture())), sums(made("bundle")));
+            const [before, after] = sums(join(output, goArchitecture())).split(/^.*images\/policies.tar\n/m);
+            assert.equal(before + after, sums(made("bundle")));
         });
 
         it("creates a complete bundle with the registries' compressed layers", async () => {

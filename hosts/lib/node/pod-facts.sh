@@ -8,7 +8,7 @@ readonly lib_pod_facts=1
 . "$STEP_LIB/system/firewall.sh"
 
 tell_pod_facts() {
-  local subnet
+  local subnet module
   command -v ip >/dev/null || return 0
   fact routes "$(list_routes | awk '$1 ~ /^[0-9]|:/ { print $1 (/ proto (kernel|dhcp|ra) / && !/ via / ? ",attached" : ",routed") }' | paste -sd ' ')"
   fact unrouted "$(for subnet in $SERVICE_SUBNETS; do ip route get "${subnet%/*}" >/dev/null 2>&1 || echo "$subnet"; done | paste -sd ' ')"
@@ -16,7 +16,9 @@ tell_pod_facts() {
   fact resolv-conf "$(resolv_conf)"
   fact forwarding-blocked "$(blockers_of FORWARD | paste -sd ',')"
   tell_input_filter
-  if [ ! -e /sys/module/vxlan ] && command -v modprobe >/dev/null && ! modprobe --dry-run vxlan 2>/dev/null; then fact vxlan missing; fi
+  for module in vxlan nft_queue; do
+    if [ ! -e "/sys/module/$module" ] && command -v modprobe >/dev/null && ! modprobe --dry-run "$module" 2>/dev/null; then fact "$module" missing; fi
+  done
 }
 
 list_routes() {

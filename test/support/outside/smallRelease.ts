@@ -1,5 +1,6 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { policyAgent } from "../../../config/networkAddons";
 import { composeImage, layerOf, writeImageArchive } from "../../../toolchain/kubernetes/ociImage";
 import { textEntry } from "../../../toolchain/kubernetes/tar";
 import { nodeSoftware } from "../../../toolchain/kubernetes/versions";
@@ -20,6 +21,7 @@ export const smallImages: string[] = [
     ...ofKubeadm,
     "registry.k8s.io/etcd:3.5.33-0", // for the upgrade to 1.34
     `ghcr.io/flannel-io/flannel:v${nodeSoftware.flannel}`,
+    policyAgent.image,
 ];
 
 /** Publishes it for both architectures in FOLDER/files. Each program and each image says "made for ARCHITECTURE". */

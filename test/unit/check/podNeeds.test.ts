@@ -27,6 +27,7 @@ describe("check of what pods need of a new node", () => {
         [{ unrouted: "fd00:10:96::/112" }, [/has no route to the Services .* would not reach them over IPv6/]],
         [{ "forwarding-blocked": "one chain,another" }, [/^one chain drops forwarded/, /^another drops forwarded/]],
         [{ vxlan: "missing" }, [/no module vxlan, which flannel uses/]],
+        [{ nft_queue: "missing" }, [/no module nft_queue, so NetworkPolicies would not be enforced/]],
     ];
     for (const [facts, warnings] of cases) {
         it(`has ${warnings.length} warnings for ${JSON.stringify(facts)}`, () => {

@@ -54,6 +54,19 @@ describe("check of a source whose certificate is from a private CA", () => {
         assert.match(said, /^yellow\tthe certificate of/m);
     });
 
+    it("warns if the policy agent's registry or bundle does not have its image", () => {
+        const agent = { POLICY_IMAGE: `${registry}/agent:v1`, POLICY_ARCHIVE: "images/policies.tar" };
+        assert.match(findings({ ...agent, IMAGE_REPOSITORY: "localhost:1" }), /^yellow\tthe certificate of/m);
+        const ofBundle = { ...agent, PACKAGES: "bundle", BUNDLE_URL: `file://${host.path}/bundle` };
+        const sum = "0".repeat(64);
+        const own = `bundle/${process.arch === "x64" ? "amd64" : "arm64"}/SHA256SUMS`;
+        host.write("bundle/SHA256SUMS", `${sum}  ./amd64/SHA256SUMS\n${sum}  ./arm64/SHA256SUMS\n`);
+        host.write(own, `${sum}  ./images/node.tar\n`);
+        assert.match(findings(ofBundle), /^yellow\tthe bundle lacks the image \S+agent:v1, .*\n$/);
+        host.write(own, `${sum}  ./images/policies.tar\n`);
+        assert.equal(findings(ofBundle), "");
+    });
+
     it("names the certificate of a package source, for which a registry's CA does not count", () => {
         const env = { PACKAGES: "bundle", BUNDLE_URL: `https://${registry}`, REGISTRY_CAS: `${registry}=${btoa(ca)}` };
         assert.match(findings(env), /^red\tthe certificate of \S+SHA256SUMS is not accepted: .*this host's CAs.*\n$/);
