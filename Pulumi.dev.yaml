@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=./config/stack.schema.json
 # The lab: hosts on this machine (npm run lab). The kubeadm settings are for cgroup v1 and for hosts without a registry.
+# The lab's bundle lacks the agent for NetworkPolicies.
 config:
   kubeadm-ha:masterCount: "3"
   kubeadm-ha:cluster:
@@ -15,6 +16,7 @@ config:
       - {name: m5, host: 10.77.0.15}
     workers:
       - {name: w1, host: 10.77.0.21, labels: {example.com/disk: ssd}}
+    network: {policies: false}
     packages: {source: bundle, url: "file:///media/kubeadm-ha/1.37.2"}
     containerd:
       plugins: {io.containerd.cri.v1.runtime: {restrict_oom_score_adj: true}}

@@ -104,6 +104,8 @@ export const scenarios: Record<string, string> = {
     hosts: "Hosts with different networks, shells and SSH settings, a proxy, and Debian 13. A worker with remains of k3s and an expired certificate joins, and is upgraded and repaired",
     virtualMachine:
         "A worker with its own kernel, cgroup v2, AppArmor and swap: join, reboot, power cut, leave. A lab host inside it",
+    policyAgent:
+        "NetworkPolicies with flannel on such a worker, beside a master whose kernel cannot enforce them: a bundle without the image, `verify`, an agent that stops, and a cluster that had policies first",
     virtualMaster: "The only master on such a machine: create, change the API server, take a snapshot, reboot",
     sudoRs: "Create and destroy with sudo-rs 0.2.5",
     packages: "Packages from apt repositories, and from a bundle over HTTP",

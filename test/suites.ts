@@ -106,6 +106,7 @@ const furtherPieces: Record<string, string[]> = {
     maintenanceWithCommands: ["lab-rootfs-dnf"],
     mistakes: ["bundle@1.36.3"],
     oldVersions: oldReleases.map(({ kubernetes }) => `bundle@${kubernetes}`),
+    policyAgent: ["lab-vm", "policy-agent"],
     paused: [previousBundle],
     rhel: [previousBundle, "lab-rootfs-dnf"],
     rollBack: [previousBundle],

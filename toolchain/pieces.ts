@@ -10,6 +10,7 @@ import { conformanceSuite } from "./kubernetes/conformance/suite";
 import { kubernetesE2e } from "./kubernetes/kubernetesE2e";
 import { oldContainerd } from "./kubernetes/oldContainerd";
 import type { Piece } from "./piece";
+import { policyAgentImage } from "./policyAgent/policyAgent";
 import { engine } from "./pulumi/engine";
 import { fullEngine } from "./pulumi/fullEngine";
 import { languages } from "./pulumi/languages";
@@ -39,6 +40,7 @@ export const pieces: Piece[] = [
     versitygw,
     addons,
     cilium,
+    policyAgentImage,
     fullEngine,
     ...languages,
     openstackPlugin,

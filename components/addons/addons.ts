@@ -5,6 +5,7 @@ import { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import type { Tree } from "../../config/files/tree";
+import { hasPolicyAgent } from "../../config/networkAddons";
 import type { Machine } from "../machines/machine";
 import { addonsType } from "../pulumi/clusterTypes";
 import { withSecretsMarked } from "../pulumi/keepSecret";
@@ -37,6 +38,8 @@ import {
 import { type NetworkManifest, networkManifest } from "./networkManifest";
 import { type AddonResource, foreignObjects, type Ownership, ownershipOf } from "./ownership";
 import { freeRelease } from "./pendingRelease";
+import { policyAgentObjects } from "./policyAgent";
+import { agentSelector, type FormerCluster } from "./policyEnforcement";
 import { checkUninstall } from "./uninstallGuard";
 
 export interface AddonsArgs {
@@ -48,7 +51,7 @@ export interface AddonsArgs {
     /** Those of the charts in `addons`, by name. Default: they are read as well. */
     values?: Map<string, Tree>;
     /** What the state has. Default: nothing. */
-    checked?: Promise<{ previous: { addons: AddonResource[] } }>;
+    checked?: Promise<{ previous: FormerCluster }>;
     /** Tells what the cluster has. Default: nothing. */
     anyMaster?: AnyMaster;
     /** That of the cluster's run. Default: its own. */
@@ -99,7 +102,8 @@ export class Addons extends pulumi.ComponentResource {
     ) {
         super(addonsType, name, {}, opts);
         this.work = args.work ?? new ProgramWork();
-        this.podNetwork = this.network();
+        const network = this.network();
+        this.podNetwork = [...network, ...this.policyAgent(network)];
         this.installListed();
         this.kept = this.work.start(Promise.all([this.keepUsed(), this.keepLabels()]).then((all) => all.flat()));
         for (const node of args.nodes) {
@@ -149,6 +153,18 @@ export class Addons extends pulumi.ComponentResource {
         return [
             pulumi.output(this.manifest("network", loaded, prepared, { neverRetained: ["DaemonSet", "Deployment"] })),
         ];
+    }
+
+    private policyAgent(after: pulumi.Output<pulumi.Resource>[]): pulumi.Output<pulumi.Resource>[] {
+        const { plan, checked } = this.args;
+        if (!hasPolicyAgent(plan.network)) {
+            return [];
+        }
+        const selector = Promise.resolve(checked).then((state) =>
+            agentSelector(plan.network.policies, state?.previous, () => this.masterAfter(after), this),
+        );
+        const objects = policyAgentObjects(pulumi.output(this.work.start(selector)));
+        return [pulumi.output(this.manifest("policies", { objects }, after, {}))];
     }
 
     /** Each add-on comes after the previous one, whose CRDs it may need. */

@@ -196,9 +196,10 @@ export function statusOf(
     };
 }
 
-/** The add-on, kube-proxy and DNS; none if they are not known. */
+/** The add-on, kube-proxy, DNS and the policy agent; none if they are not known. */
 export function networkParts({ podNetwork }: ClusterStatus): NetworkPart[] {
-    return typeof podNetwork === "object" ? [podNetwork.addon, podNetwork.kubeProxy, podNetwork.dns] : [];
+    const { addon, kubeProxy, dns, policies }: Partial<PodNetwork> = typeof podNetwork === "object" ? podNetwork : {};
+    return [addon, kubeProxy, dns, policies].filter((part) => part !== undefined);
 }
 
 export function isReady(node: NodeStatus | undefined): boolean {

@@ -9,6 +9,7 @@ import {
 } from "../../config/networkAddons";
 import { type Finding, fieldsOf, inAMinute, type Level, red, yellow } from "./finding";
 import type { HostAnswer, NodeAnswer, PodAnswer, WorkloadAnswer } from "./hostAnswer";
+import { policiesOf } from "./networkPolicies";
 import { isKnownToFlannel } from "./nodeDifferences";
 
 /** The workloads that pods need to reach each other, Services and names. */
@@ -16,6 +17,8 @@ export interface PodNetwork {
     addon: NetworkPart;
     kubeProxy: NetworkPart;
     dns: NetworkPart;
+    /** What enforces NetworkPolicies beside flannel. */
+    policies?: NetworkPart;
     /** The Nodes that flannel has not seen since they were created. That is no problem while it starts. */
     unknownToFlannel?: string[];
 }
@@ -51,7 +54,9 @@ export function podNetworkOf(plan: ClusterPlan, answer: HostAnswer, now: number)
         problems: [...part.problems, ...refusedPods(kind, answer), ...more],
     });
     const unknownToFlannel = answer.nodes.filter((node) => known === "flannel" && !isKnownToFlannel(node));
+    const policies = policiesOf(plan, known, answer, (pod) => levelOf(pod, now) === "yellow");
     return {
+        ...(policies && { policies }),
         ...(unknownToFlannel.length > 0 && { unknownToFlannel: unknownToFlannel.map(({ name }) => name) }),
         addon: withCauses(addonOf(known, answer, now), "addon", podsWithoutNetwork(answer, now)),
         kubeProxy: withCauses(kubeProxyOf(plan, known, answer, now), "proxy"),

@@ -27,11 +27,12 @@ describe("the README's way @long", function () {
         cluster = new LabCluster("install");
         project = new UserProject();
         await cluster.lab.up(["lb", "m1", "m2", "m3", "w1", "w2"]);
-        const { ssh, packages, containerd, kubeadm } = cluster.config([], []);
+        const { ssh, packages, containerd, kubeadm, network } = cluster.config([], []);
         const extraArgs = [{ name: "enable-admission-plugins", value: "PodNodeSelector" }];
         const settings = {
             packages,
             containerd,
+            network,
             kubeadm: { ...kubeadm, clusterConfiguration: { apiServer: { extraArgs } } },
         };
         writeFileSync(join(project.home, "lab.yaml"), stringify(settings));
@@ -174,8 +175,9 @@ describe("install, init, pulumi up @long", function () {
     }
 
     function init(hosts: string[], more: Partial<ClusterConfig> = {}) {
-        const { ssh, packages, containerd, kubeadm } = cluster.config([], []);
-        writeFileSync(join(cluster.stack.folder, "lab.yaml"), stringify({ packages, containerd, kubeadm, ...more }));
+        const { ssh, packages, containerd, kubeadm, network } = cluster.config([], []);
+        const settings = { packages, containerd, kubeadm, network, ...more };
+        writeFileSync(join(cluster.stack.folder, "lab.yaml"), stringify(settings));
         const flags = [
             "--ssh-key",
             String(ssh?.privateKeyFile),

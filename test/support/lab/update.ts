@@ -7,6 +7,7 @@ export const lastRelease = "a673ec1a";
 /** Updates kubeadm-ha to the present code. */
 export function updateUnderClients(cluster: UserCluster): Promise<void> {
     usePackage(cluster.stack.folder);
+    cluster.change({ network: cluster.config([], []).network });
     return restartsNothing(cluster, () => assert.match(cluster.up(), /No host joins or leaves/));
 }
 
