@@ -100,6 +100,8 @@ export const scenarios: Record<string, string> = {
     pools: "Two [pools](operations/pools.md) with their own `maxPods`, runtimes and taints, a change, a rollback and a copy among the manifests, with the API servers on port 6444",
     updateWithPlugin: "Update a cluster with `runner: plugin` and an application from the last release",
     updateThreeMasters: "The same with `runner: command`, three masters and a paused worker",
+    updateComponent:
+        "A component without optional settings gets encryption, an audit log and protection. A member that is cut off offers no snapshot, and one can be restored at once after a CA rotation",
     realAddons: "metrics-server, cert-manager and Prometheus, as the docs describe them",
     hosts: "Hosts with different networks, shells and SSH settings, a proxy, and Debian 13. A worker with remains of k3s and an expired certificate joins, and is upgraded and repaired",
     virtualMachine:

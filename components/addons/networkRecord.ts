@@ -1,6 +1,6 @@
 import type { KubernetesObject } from "../../config/files/readManifest";
 import { revealed } from "../pulumi/markedSecrets";
-import { isRelease, objectsOfRelease } from "./inUse";
+import { isRelease, objectsOfRelease } from "./helmRelease";
 import type { NetworkPart } from "./networkChange";
 
 /** Is saved before the objects of the network add-on change. */

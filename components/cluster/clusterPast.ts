@@ -4,11 +4,11 @@ import type { ClusterPast } from "../../config/safeDefaults";
 import { clusterConfig } from "../../config/schema/cluster";
 import { encryption } from "../../config/schema/encryption";
 import { clusterType } from "../pulumi/clusterTypes";
-import { type ResourceOutputs, stackOutputsIn } from "../pulumi/lastOutputs";
+import { stackOutputsIn } from "../pulumi/lastOutputs";
 import { nameInUrn } from "../pulumi/nameInUrn";
+import type { ResourceOutputs } from "../pulumi/state";
 import { parseUrn } from "../pulumi/urn";
-import { replacesAllMasters } from "./checks/masterReplacement";
-import { type PreviousCluster, previousCluster } from "./previousCluster";
+import { type PreviousCluster, previousCluster, replacesAllMasters } from "./previousCluster";
 import type { Recovery } from "./recovery";
 
 /** Finds a cluster before its id is known: by its name, or by a former one if this run renames it. */

@@ -14,11 +14,11 @@ import type { MachineRecord } from "../machines/machineRecord";
 import type { Foundations, PauseRecord } from "../nodes/pauseRecord";
 import { addonsType, adoptionType, clusterType, loadBalancerType } from "../pulumi/clusterTypes";
 import { formerChangeRecord } from "../pulumi/earlierStates";
-import type { ResourceOutputs } from "../pulumi/lastOutputs";
 import { revealed } from "../pulumi/markedSecrets";
 import { etcdMemberType, masterType } from "../pulumi/nodeTypes";
 import { stashType, stepTypes } from "../pulumi/pluginTypes";
 import { attemptSuffix, type Kind, kinds } from "../pulumi/resourceNames";
+import type { ResourceOutputs } from "../pulumi/state";
 import { type ClusterStepName, storedArguments } from "../pulumi/steps";
 import { parseUrn, type Urn } from "../pulumi/urn";
 import type { Connection } from "../ssh/connection";
@@ -269,6 +269,16 @@ function networkOf(resources: Resource[]): NetworkPart[] {
     return resources
         .filter(({ type, name }) => /^kubernetes:.*(?<!Patch)$/.test(type) && network.test(name))
         .map(({ type, name, outputs }) => ({ type, name: name.replace(network, ""), outputs }));
+}
+
+/** Also holds for the run that continues an interrupted one, in which some new masters have joined. */
+export function replacesAllMasters(plan: ClusterPlan, previous: PreviousCluster): boolean {
+    const { applied } = previous;
+    const former = applied?.config.masters.slice(0, applied.masterCount) ?? joinedMasters(previous);
+    return (
+        leavingNodes(plan, previous).some(({ role }) => role === "master") &&
+        !former.some(({ name }) => plan.masters.some((master) => master.name === name))
+    );
 }
 
 /**

@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { masked } from "../../config/validation/secrets";
-import type { ResourceOutputs } from "../pulumi/lastOutputs";
+import type { ResourceOutputs } from "../pulumi/state";
 import type { HostStep } from "../ssh/hostStep";
 import { reportOf } from "./checkReport";
 import { ownFindings } from "./ownFindings";

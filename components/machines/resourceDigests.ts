@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
-import type { ResourceOutputs } from "../pulumi/lastOutputs";
 import { resolved } from "../pulumi/resolved";
+import type { ResourceOutputs } from "../pulumi/state";
 import { parseUrn } from "../pulumi/urn";
 import { type MachineFacts, notKnown } from "./machineRecord";
 

@@ -6,6 +6,7 @@ import { isMocked } from "./mocks";
 import { type Interceptor, interceptMonitor } from "./monitor";
 import { patchSdk } from "./patchSdk";
 import { requireSharedEngine } from "./sdkParts";
+import { knownStates, type ResourceOutputs, unreadableState } from "./state";
 import { parseUrn } from "./urn";
 
 /**
@@ -21,14 +22,8 @@ export function stackOutputsIn(state: ResourceOutputs): Record<string, unknown> 
     return stack?.outputs ?? {};
 }
 
-/** By URN. */
-export type ResourceOutputs = Record<string, { outputs?: Record<string, unknown> } | undefined>;
-
 /** By the connection to the engine. A state can be large, so it is read once in a run. */
 const read = new WeakMap<object, Promise<ResourceOutputs>>();
-
-/** Those that have arrived. */
-export const knownStates: WeakMap<object, ResourceOutputs> = new WeakMap();
 
 /**
  * The outputs of each resource in the state. Source: Pulumi's pkg/resource/deploy/builtins.go
@@ -43,13 +38,6 @@ export async function lastResourceOutputs(): Promise<ResourceOutputs> {
     read.set(monitor, state);
     knownStates.set(monitor, await state);
     return state;
-}
-
-/** Without the state, every guard would see an empty cluster. */
-export function unreadableState(cause: string): pulumi.RunError {
-    return new pulumi.RunError(
-        `The state cannot be read, so it is not known what this run would do to the cluster. No host was changed. Check that Pulumi reaches its backend, and try again. The cause: ${cause}`,
-    );
 }
 
 async function readOwnStack(): Promise<ResourceOutputs> {

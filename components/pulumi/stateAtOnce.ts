@@ -2,8 +2,8 @@ import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { getMonitor } from "@pulumi/pulumi/runtime/settings";
 import { fullStackName } from "./fullStackName";
-import { knownStates, type ResourceOutputs, unreadableState } from "./lastOutputs";
 import { isMocked } from "./mocks";
+import { knownStates, type ResourceOutputs, unreadableState } from "./state";
 
 /** The SDK declares only the methods of its service. */
 interface GrpcClient {

@@ -12,7 +12,9 @@ import { Step, StepFailure, type World } from "./step";
 
 const bodies = { ...nodeSteps, ...loadBalancerSteps };
 const withoutEffect =
-    "hold release refuse-deletion install-load-balancer follow-addons encrypt-again snapshot rehearse-rollback".split(" ");
+    "hold release refuse-deletion install-load-balancer follow-addons encrypt-again snapshot rehearse-rollback".split(
+        " ",
+    );
 const quoted = (words: string) => `'${words.replaceAll("'", "'\\''")}'`;
 
 /** Answers stepBody.sh and program.js, and forwards the endpoint. An error of the simulation itself ends the process. */

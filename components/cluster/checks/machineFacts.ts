@@ -2,7 +2,7 @@ import { type SshEndpoint, sshEndpoints } from "../../../config/ssh/sshEndpoint"
 import { shortDigest } from "../../hostFiles/shortDigest";
 import { addressDigest, type MachineFacts, notKnown } from "../../machines/machineRecord";
 import { resourceDigests } from "../../machines/resourceDigests";
-import type { ResourceOutputs } from "../../pulumi/lastOutputs";
+import type { ResourceOutputs } from "../../pulumi/state";
 import type { ClusterInputs } from "../clusterInputs";
 import type { PreviousCluster } from "../previousCluster";
 

@@ -3,7 +3,7 @@ import type { ClusterPlan } from "../../../config/clusterPlan";
 import { type ClusterConfig, clusterConfig } from "../../../config/schema/cluster";
 import { ConfigError } from "../../../config/validation/configError";
 import { hasNewInstance, type MachineFacts } from "../../machines/machineRecord";
-import { joinedMasters, leavingHosts, leavingNodes, type PreviousCluster } from "../previousCluster";
+import { leavingHosts, type PreviousCluster, replacesAllMasters } from "../previousCluster";
 import { someNames } from "../someNames";
 import { seeMachines } from "./machines";
 
@@ -18,16 +18,6 @@ const appliedByMasters = [
     "profile",
     "anonymousRequests",
 ] as const;
-
-/** Also holds for the run that continues an interrupted one, in which some new masters have joined. */
-export function replacesAllMasters(plan: ClusterPlan, previous: PreviousCluster): boolean {
-    const { applied } = previous;
-    const former = applied?.config.masters.slice(0, applied.masterCount) ?? joinedMasters(previous);
-    return (
-        leavingNodes(plan, previous).some(({ role }) => role === "master") &&
-        !former.some(({ name }) => plan.masters.some((master) => master.name === name))
-    );
-}
 
 /**
  * Returns the warnings of a run that replaces all masters.

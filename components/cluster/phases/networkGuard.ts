@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { pausedWorkers } from "../../../config/pools";
 import { masked } from "../../../config/validation/secrets";
-import { isRelease } from "../../addons/inUse";
+import { isRelease } from "../../addons/helmRelease";
 import { Manifest } from "../../addons/manifest";
 import {
     type NetworkRecord,

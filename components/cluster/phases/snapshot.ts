@@ -3,7 +3,8 @@ import { masked } from "../../../config/validation/secrets";
 import type { ClusterStatus } from "../../hostReport/clusterStatus";
 import { dueSnapshots, withNewSnapshots } from "../../hostReport/dueSnapshots";
 import { AnyMaster } from "../../ssh/anyMaster";
-import { replacesAllMasters, takesSnapshots } from "../checks/masterReplacement";
+import { takesSnapshots } from "../checks/masterReplacement";
+import { replacesAllMasters } from "../previousCluster";
 import type { Run } from "../run";
 
 /** If all masters are replaced, their local snapshots go with them. @throws RunError if no new master can take one */

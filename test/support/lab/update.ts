@@ -2,7 +2,7 @@ import { strict as assert } from "node:assert";
 import { usePackage } from "../engine/projects";
 import type { UserCluster } from "./userCluster";
 
-export const lastRelease = "a673ec1a";
+export const lastRelease = "0d10a73e";
 
 /** Updates kubeadm-ha to the present code. */
 export function updateUnderClients(cluster: UserCluster): Promise<void> {
