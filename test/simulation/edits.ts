@@ -1,11 +1,12 @@
 import { virtualIp } from "./controlPlane";
 
-/** An entry of the stack file. program.js takes `machine`, the name of its Pulumi resource, and `image`. */
+/** An entry of the stack file. program.js takes `machine`, the name of its Pulumi resource, `image` and `isDisposable`. */
 export interface Host {
     name: string;
     host: string;
     machine: string;
     image: string;
+    isDisposable?: boolean;
     lost?: boolean;
     drained?: boolean;
     reset?: boolean;

@@ -178,7 +178,7 @@ export class Kubelets {
             : this.cluster.api.call("PATCH", `${podsPath}/${pod.metadata.name}/status`, { status });
     }
 
-    private remove({ metadata }) {
+    remove({ metadata }) {
         return this.cluster.api.call("DELETE", `${podsPath}/${metadata.name}?gracePeriodSeconds=0`);
     }
 }

@@ -5,5 +5,5 @@ const Module = require("node:module");
 delete process.env.PULUMI_NODEJS_TYPESCRIPT;
 const unused = /^source-map-support|^\.\/automation$|^\.\/closure\/(serializeClosure|codePaths)$/;
 const load = Module._load;
-Module._load = (name, ...rest) => (unused.test(name) ? {} : load(name, ...rest));
+Module._load = (name, ...rest) => (unused.test(name) ? { install() {} } : load(name, ...rest));
 Error.stackTraceLimit = 1;

@@ -62,16 +62,21 @@ export class Players {
     }
 
     private start() {
-        const namespaces = ["--net", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc"];
-        // sh stays process 1, which collects the processes whose parents have ended.
-        const script = 'ip link set lo up && mount -t tmpfs tmpfs "$TMPDIR" && "$@"; exit';
-        const command = [process.execPath, "--require", "tsx/cjs", join(__dirname, "player.ts"), this.commit];
-        const player = spawn("unshare", [...namespaces, "sh", "-c", script, "sh", ...command], {
-            cwd: projectFolder,
-            env: { ...process.env, TMPDIR: this.folder },
-            stdio: ["ignore", "inherit", "inherit", "ipc"],
-        });
+        const player = inNamespaces(this.folder, "player.ts", this.commit);
         this.all.push(player);
         return player;
     }
+}
+
+/** Starts a script of this folder, which answers with messages. @param folder an empty one, for its files */
+export function inNamespaces(folder: string, file: string, argument: string) {
+    const namespaces = ["--net", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc"];
+    // sh stays process 1, which collects the processes whose parents have ended.
+    const script = 'ip link set lo up && mount -t tmpfs tmpfs "$TMPDIR" && "$@"; exit';
+    const command = [process.execPath, "--require", "tsx/cjs", join(__dirname, file), argument];
+    return spawn("unshare", [...namespaces, "sh", "-c", script, "sh", ...command], {
+        cwd: projectFolder,
+        env: { ...process.env, TMPDIR: folder },
+        stdio: ["ignore", "inherit", "inherit", "ipc"],
+    });
 }

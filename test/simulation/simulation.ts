@@ -13,15 +13,16 @@ import { simulationUrl } from "./machine";
 import { Servers } from "./servers";
 import { beforeTheRun, optionsOf, type Run } from "./stories";
 import { TroubledRun } from "./troubledRun";
+import { waysIn } from "./waysIn";
 
 const addon = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "extra", namespace: "shop" } };
 const copy = (from: string, to: string) => execFileSync("sh", ["-c", 'rm -rf "$1" && cp -a "$0" "$1"', from, to]);
 
 /** A stack and its simulated cluster. It needs namespaces of its own, which players.ts provides. */
 export class Simulation {
-    private readonly stack = new TestStack("stories", installed);
-    private readonly cluster = new SimulatedCluster(this.stack.folder);
-    private readonly kubelets = new Kubelets(this.cluster);
+    readonly stack = new TestStack("stories", installed);
+    readonly cluster = new SimulatedCluster(this.stack.folder);
+    readonly kubelets = new Kubelets(this.cluster);
     private current: TroubledRun;
     private readonly servers = new Servers({
         cluster: this.cluster,
@@ -34,11 +35,16 @@ export class Simulation {
     private saved;
     private isDamaged = false;
 
+    constructor(
+        private readonly way = waysIn["the component"],
+        private readonly firstFile: StackFile = savedFile,
+    ) {}
+
     /** Creates the cluster with which each story begins. @param commit default: the present code */
     async start(commit?: string) {
         const { stack, cluster } = this;
         usePackage(stack.folder, commit);
-        fs.copyFileSync(join(__dirname, "program.js"), this.path("index.js"));
+        this.way.changeProject?.(stack.folder);
         fs.writeFileSync(this.path("extra.yaml"), JSON.stringify(addon));
         fs.mkdirSync(this.path("keys"));
         for (const key of ["host", "login"]) {
@@ -47,13 +53,16 @@ export class Simulation {
         stack.variables = {
             SIMULATION: simulationUrl,
             VAULT_SERVER_URL: simulationUrl,
-            NODE_OPTIONS: `--require "${join(__dirname, "leanProgram.js")}"`,
+            NODE_OPTIONS: ["leanProgram.js", "scaledTime.js"]
+                .map((file) => `--require "${join(__dirname, file)}"`)
+                .join(" "),
             GOGC: "400",
         };
         await this.servers.listen();
-        this.configure(savedFile);
-        this.current = new TroubledRun({ edits: [] }, stack, cluster, this.kubelets);
-        const { hasSucceeded, output } = await this.current.pulumi("up", "--yes", "--skip-preview");
+        for (const { machine, host, image } of this.way.makesMachines ? [] : hostsOf(this.firstFile)) {
+            await cluster.addMachine(machine, host, { image, files: {} }).switchOn();
+        }
+        const { hasSucceeded, output } = await this.pulumi(this.firstFile, "up");
         if (!hasSucceeded) {
             throw new Error(`The cluster of the stories cannot be created:\n${output}`);
         }
@@ -66,6 +75,15 @@ export class Simulation {
         this.saved = { machines, members: cluster.members, maxPods: cluster.maxPods };
         copy(this.path("state"), this.path("saved-state"));
         copy(this.path("disks"), this.path("saved-disks"));
+    }
+
+    /** Runs a command with this stack file, as the Automation API does: without a preview. Checks no invariants. */
+    async pulumi(file: StackFile, command: "up" | "destroy") {
+        this.configure(file);
+        this.current = new TroubledRun({ edits: [] }, this.stack, this.cluster, this.kubelets);
+        const result = await this.current.pulumi(command, "--yes", "--skip-preview");
+        await Promise.all(this.servers.open);
+        return { ...result, moments: [...this.current.moments] };
     }
 
     /**
@@ -179,10 +197,7 @@ export class Simulation {
         const cluster = { ...file, ...Object.fromEntries(hosts), ssh: { privateKeyFile: this.path("keys/login") } };
         // A passphrase would cost the engine more than a second in each run.
         const secrets = { secretsprovider: "hashivault://stories", encryptedkey: btoa("any") };
-        fs.writeFileSync(
-            this.path("Pulumi.stories.yaml"),
-            stringify({ ...secrets, config: { "kubeadm-ha:machines": cluster } }),
-        );
+        fs.writeFileSync(this.path("Pulumi.stories.yaml"), stringify({ ...secrets, config: this.way.config(cluster) }));
     }
 
     private path(name: string) {
