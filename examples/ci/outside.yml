@@ -35,7 +35,7 @@ jobs:
       - run: >-
           npm run toolchain --
           pulumi pulumi-resource-tls pulumi-resource-random pulumi-resource-kubernetes pulumi-resource-command
-          openstack-plugin shfmt go cilium bundle bundle@1.36.3 bundle@1.35.4 bundle@1.34.3 bundle@1.33.4 bundle@1.38.0-rc.0
+          openstack-plugin shfmt go cilium policy-agent bundle bundle@1.36.3 bundle@1.35.4 bundle@1.34.3 bundle@1.33.4 bundle@1.38.0-rc.0
         env:
           GOPROXY: "off" # prevents a build from source instead of a download
 

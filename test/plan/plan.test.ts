@@ -82,7 +82,7 @@ describe("planned changes", function () {
         });
 
         it("accepts a state from version 0.1.0, then plans no changes", () => {
-            cluster.configure(cluster.config());
+            cluster.configure(cluster.config({ runner: "plugin" }));
             cluster.stack.import(leftByVersion010(cluster.stack.export("--show-secrets")));
             const planned = cluster.stack.plan().filter(({ operation }) => operation !== "update");
             assert.deepEqual(

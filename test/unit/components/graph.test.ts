@@ -33,6 +33,7 @@ describe("resource graph", () => {
             "c-first-master-found",
             "c-access",
             "c-deletion-guard",
+            "c-encryption",
             "c-kubeadm-addons",
         ];
         assert.deepEqual(names.sort(), expected.sort());
@@ -67,6 +68,7 @@ describe("resource graph", () => {
         const administrator = "O=kubeadm:cluster-admins CN=kubernetes-admin";
         assert.deepEqual(subjects.sort(), [
             `c-access: ${administrator}`,
+            `c-encryption: ${administrator}`,
             ...["m1", "m2", "m3"].flatMap((name) => [
                 `c-${name}-join: ${administrator}`,
                 `c-${name}-join: ${node(name)}`,
@@ -158,7 +160,7 @@ describe("resource graph", () => {
         const masters = [{ ...m1, ssh: { user: "ops" } }, ...others];
         for (const { name, inputs } of commandsOf(await register(["c", smallCluster({ masters })]))) {
             assert.match(reveal(inputs.connection), new RegExp(hostKey.slice(0, 40)), name);
-            const asOps = /m1|first-master|kubeadm-addons|access|deletion-guard/.test(name);
+            const asOps = /m1|first-master|kubeadm-addons|access|encryption|deletion-guard/.test(name);
             for (const command of [inputs.create, inputs.update, inputs.delete].filter(Boolean)) {
                 // Steps that run once need no root rights later, because their update runs no step.
                 assert.equal(command.includes("sudo -n "), asOps && command.includes("/step "), name);

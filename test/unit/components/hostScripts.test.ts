@@ -45,6 +45,7 @@ describe("scripts for a host", () => {
             );
         assert.deepEqual(ofPackages("bundle"), ["apt", "dnf", "kubernetes-bundle"]);
         assert.deepEqual(ofPackages("apt"), [
+            "apt-keys",
             "apt-repositories",
             "apt",
             "dnf-repositories",
