@@ -41,10 +41,12 @@ export function dueRollouts(plan: ClusterPlan, previous: PreviousCluster): DueRo
     const drained = [...masters, ...activeWorkers(plan)].filter(
         ({ name, drained }) => drained && previous.isInitialized && (isUnfinished || !reports.has(`${name}-drain`)),
     );
+    // Its step follows no repair of the masters, so waiting for their answer would stop the run that repairs them.
+    const drainedBefore = drained.filter(({ name }) => reports.has(`${name}-drain`));
     return {
         upgrade: rollout(`upgrade ${version}`, outdatedNodes(plan, previous)),
         containerd: rollout("containerd", plan.adopted && plan.upgradesContainerd ? adopted : []),
         maintenance: rollout(`maintenance ${maintenance?.generation}`, unpatched, needNoApi),
-        drain: rollout("drain", drained, []),
+        drain: rollout("drain", drained, drainedBefore),
     };
 }

@@ -150,6 +150,17 @@ describe("the wait for workloads", () => {
             dueRollouts(plan, { ...previousWith(["m1"]), isInitialized: true, reports: new Map(reports) }).drain.nodes;
         assert.deepEqual([due([]), due([["w1-drain", ""]])], [["w1"], []]);
     });
+
+    it("needs no API server for a node that an earlier run has drained, so that a run can repair the masters", () => {
+        const plan = planCluster(smallCluster({ workers: [{ ...smallCluster().workers[0], drained: true }] }));
+        const unfinished = { ...previousWith(["m1"]), isInitialized: true, changes: { attempt: 1, ended: 0 } };
+        const due = (reports) => {
+            const { nodes, needNoApi } = dueRollouts(plan, { ...unfinished, reports: new Map(reports) }).drain;
+            return [nodes, needNoApi];
+        };
+        assert.deepEqual(due([["w1-drain", ""]]), [["w1"], ["w1"]]);
+        assert.deepEqual(due([]), [["w1"], []]);
+    });
 });
 
 describe("what drains leave on nodes", () => {
