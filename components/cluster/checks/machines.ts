@@ -42,7 +42,7 @@ export function machineRefusals(
             notAllowed(ofBalancers).length > 0 &&
             `Every load balancer would get a new disk, so the cluster would have no endpoint for a while. Keep one as it is, or set allowLossOf: [${ofBalancers.join(", ")}].`,
     ].filter((refusal) => refusal !== false);
-    const ifIntact = `If a disk stays intact, as in a resize, remove the host's 'instance' for this run. Then nothing guards that disk. ${seeMachines}`;
+    const ifIntact = `If a disk stays intact, as in a resize, remove the host's 'instance' for this run, and derive its 'host' from its machine, even if the address is fixed. Then nothing prevents a rebuild under the same ID. ${seeMachines}`;
     return refusals.length > 0 ? [...refusals, ifIntact] : [];
 }
 

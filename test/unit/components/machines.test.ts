@@ -34,6 +34,10 @@ describe("a new instance", () => {
         }
     });
 
+    it("is refused with advice for a resize that does not lead to the refusal of a dropped machine", () => {
+        assert.match(refused(smallCluster(), changed("m1")), /remove the host's 'instance'.*derive its 'host' from/);
+    });
+
     it("is refused for too many workers and for all load balancers, unless that is allowed", () => {
         const all = ["w1", "w2", "lb1", "lb2"].map((name) => changed(name));
         assert.match(refused(pairCluster(), ...all), /w1, w2 would .*maxUnavailable is 1.*Every load balancer/);
