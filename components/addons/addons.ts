@@ -223,7 +223,7 @@ export class Addons extends pulumi.ComponentResource {
             return { release: own.find(isRelease), isSame: hasSucceeded(own, name, attempt) };
         };
         const beforeHelm = async (namespace: string, attempt: ChartAttempt): Promise<void> => {
-            const all = await this.inState(); // empty in the first run, and if the state cannot be read
+            const all = await this.inState(); // empty in the first run
             const { release, isSame } = await former(attempt);
             const mayBeBlocked = all.length > 0 && !(release && isSame);
             const master = mayBeBlocked && (await this.masterAfter(after));

@@ -118,7 +118,7 @@ export function isReady({ ready, deleted }: WorkloadObject): boolean {
 }
 
 /** Why a pod is not ready, in one word. */
-export function causeOf({ notScheduled, initWaiting, waiting }: WorkloadObject): string {
+function causeOf({ notScheduled, initWaiting, waiting }: WorkloadObject): string {
     return (notScheduled || initWaiting || waiting || "starting").split(" ")[0];
 }
 

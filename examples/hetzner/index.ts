@@ -64,15 +64,12 @@ export = async (): Promise<pulumi.Inputs> => {
     const { nodeIp: privateIp, ...loadBalancer } = machine("lb", "debian-13");
     const { kubeconfig } = await KubeadmCluster.create("prod", {
         kubernetesVersion: "1.37.2",
-        protect: true,
         runner: "command",
         loadBalancer,
         endpoint: pulumi.interpolate`${privateIp}:6443`,
         clientAccess: { endpoint: pulumi.interpolate`${loadBalancer.host}:6443` },
         masters: ["m1", "m2", "m3"].map(node),
         workers: ["w1", "w2"].map(node),
-        encryption: {},
-        audit: "metadata",
     });
     return { kubeconfig };
 };
