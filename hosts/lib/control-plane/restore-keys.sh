@@ -12,7 +12,9 @@ readonly snapshot_key=/etc/kubernetes/pki/kubeadm-ha-snapshot-key.txt retired_ke
 readonly received_keys=/run/kubeadm-ha/restore-keys
 
 keep_restore_keys() {
-  local file
+  local file new_key=$received_keys/${snapshot_key##*/}
+  # A state that is older, or was lost, brings another key. This may be the last copy of the one that uploaded snapshots need.
+  if [ -e "$new_key" ]; then spare_copy "$snapshot_key" "$new_key"; fi
   for file in "$snapshot_key" "$retired_keys"; do
     if [ -e "$received_keys/${file##*/}" ]; then keep_copy "$received_keys/${file##*/}" "$file"; fi
   done
