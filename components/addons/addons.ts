@@ -84,7 +84,9 @@ interface LabelledNode {
 
 /** Resources inside the cluster: its network, the user's add-ons, and the labels of its nodes. */
 export class Addons extends pulumi.ComponentResource {
-    /** The objects of the pod network, if this program installs one. */
+    /** The manifest or the chart of `network.cni`, if this program installs one. */
+    readonly networkAddon: pulumi.Output<pulumi.Resource>[];
+    /** That, and the policy agent, which waits for it. */
     readonly podNetwork: pulumi.Output<pulumi.Resource>[];
     /** The charts and manifests of `addons`. */
     readonly listed: pulumi.Resource[] = [];
@@ -107,8 +109,8 @@ export class Addons extends pulumi.ComponentResource {
     ) {
         super(addonsType, name, {}, opts);
         this.work = args.work ?? new ProgramWork();
-        const network = this.network();
-        this.podNetwork = [...network, ...this.policyAgent(network)];
+        this.networkAddon = this.network();
+        this.podNetwork = [...this.networkAddon, ...this.policyAgent(this.networkAddon)];
         this.installListed();
         this.kept = this.work.start(Promise.all([this.keepData(), this.keepLabels()]).then((all) => all.flat()));
         for (const node of args.nodes) {

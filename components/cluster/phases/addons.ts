@@ -46,7 +46,7 @@ export function installAddons(
         { plan, manifest, manifests, values, checked, work, anyMaster, kubeconfig, wholeCluster, machines, ...steps },
         { parent: cluster, transformations: [guard.transformation] },
     );
-    const survived = guard.watch(addons.podNetwork, [
+    const survived = guard.watch(addons.networkAddon, [
         granted,
         ...updated.all,
         ...allJoined.map((node) => node.prepared),

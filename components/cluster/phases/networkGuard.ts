@@ -68,12 +68,13 @@ export class NetworkGuard {
 
     /**
      * Ends when the add-on has survived its change, if there is one.
+     * @param addon without anything that waits for its objects: those wait for this guard
      * @param steps a change waits for them: they bring its images, and restart the API servers
      * @throws RunError if it was taken back
      */
-    watch(podNetwork: pulumi.Output<pulumi.Resource>[], steps: pulumi.Resource[]): Promise<void> {
+    watch(addon: pulumi.Output<pulumi.Resource>[], steps: pulumi.Resource[]): Promise<void> {
         const { run } = this;
-        const objects = run.work.start(resourcesOf(podNetwork));
+        const objects = run.work.start(resourcesOf(addon));
         const planned = run.afterChecks(async ({ previous }) =>
             (await objects).length > 0 ? this.record(previous) : undefined,
         );
@@ -145,7 +146,7 @@ function recordsIn({ outputs }: PreviousCluster): [last: NetworkRecord | undefin
     return [inputOf("network-change") as NetworkRecord | undefined, Number(inputOf("network-change-ended") ?? 0)];
 }
 
-async function resourcesOf(podNetwork: pulumi.Output<pulumi.Resource>[]): Promise<pulumi.Resource[]> {
-    const parts = (await resolved(podNetwork)).map((one) => (one instanceof Manifest ? one.resources : [one]));
+async function resourcesOf(addon: pulumi.Output<pulumi.Resource>[]): Promise<pulumi.Resource[]> {
+    const parts = (await resolved(addon)).map((one) => (one instanceof Manifest ? one.resources : [one]));
     return (await Promise.all(parts)).flat();
 }
