@@ -45,10 +45,10 @@ describe("Pulumi package", function () {
         assert.ok(output.indexOf("w1-machine deleted") > output.indexOf("prod-w1-host deleted"), output);
     });
 
-    it("warns if a master's machine is replaced", () => {
-        assert.match(
-            cluster.stack.planFile("--replace", "**::m2-machine"),
-            /warning: m2: a resource that the host comes from/,
+    it("refuses to replace a master's machine", () => {
+        assert.throws(
+            () => cluster.stack.planFile("--replace", "**::m2-machine"),
+            /The machine of m2 \(m2-machine\) is replaced/,
         );
     });
 
