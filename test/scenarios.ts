@@ -101,7 +101,7 @@ export const scenarios: Record<string, string> = {
     updateWithPlugin: "Update a cluster with `runner: plugin` and an application from the last release",
     updateThreeMasters: "The same with `runner: command`, three masters and a paused worker",
     updateComponent:
-        "A component without optional settings gets encryption, an audit log and protection. A member that is cut off offers no snapshot, and one can be restored at once after a CA rotation",
+        "A component without optional settings gets encryption and an audit log. Snapshots of a member that is cut off, and after a CA rotation",
     realAddons: "metrics-server, cert-manager and Prometheus, as the docs describe them",
     hosts: "Hosts with different networks, shells and SSH settings, a proxy, and Debian 13. A worker with remains of k3s and an expired certificate joins, and is upgraded and repaired",
     virtualMachine:
