@@ -17,10 +17,25 @@ export function factsOf(minor: number): ReleaseFacts | undefined {
     return existsSync(factsFile(minor)) ? JSON.parse(readFileSync(factsFile(minor), "utf8")) : undefined;
 }
 
+/** Whether a topic has this name. A feature gate that cannot be switched is followed by " (always on)" or " (always off)". */
+export function isListed(name: string, topic: string[] = []): boolean {
+    return topic.some((one) => one === name || one.startsWith(`${name} (`));
+}
+
 /** Returns the recorded minor versions before this one, newest first. */
 export function recordedBefore(minor: number): number[] {
+    return recordedMinors()
+        .filter((recorded) => recorded < minor)
+        .reverse();
+}
+
+/** Returns the recorded minor versions after this one, oldest first. */
+export function recordedAfter(minor: number): number[] {
+    return recordedMinors().filter((recorded) => recorded > minor);
+}
+
+function recordedMinors(): number[] {
     return readdirSync(__dirname)
         .flatMap((name) => /^1\.(\d+)\.json$/.exec(name)?.slice(1).map(Number) ?? [])
-        .filter((recorded) => recorded < minor)
-        .sort((one, other) => other - one);
+        .sort((one, other) => one - other);
 }

@@ -1,26 +1,8 @@
-import { factsOf, type ReleaseFacts, recordedBefore } from "../kubernetesReleases/releaseFacts";
+import { factsOf, isListed, type ReleaseFacts, recordedBefore } from "../kubernetesReleases/releaseFacts";
 import type { CompleteClusterConfig } from "../schema/cluster";
 import { minorOf, oldestMinor } from "../schema/kubernetesVersions";
 import type { Mistake } from "./configError";
-import { kubeadmSections } from "./nodePaths";
-import { sayPath, valueAt } from "./settingPath";
-
-/** Component, by the path of its arguments below `kubeadm`. */
-const components = {
-    "clusterConfiguration.apiServer.extraArgs": "kube-apiserver",
-    "clusterConfiguration.controllerManager.extraArgs": "kube-controller-manager",
-    "clusterConfiguration.scheduler.extraArgs": "kube-scheduler",
-    "clusterConfiguration.etcd.local.extraArgs": "etcd",
-    "nodeRegistration.kubeletExtraArgs": "kubelet",
-    kubeletExtraArgs: "kubelet", // of a pool
-};
-
-/** Topic of the feature gates in a field, by its path below `kubeadm`. */
-const gateFields = {
-    "clusterConfiguration.featureGates": "feature gates of kubeadm",
-    "kubeletConfiguration.featureGates": "feature gates",
-    "kubeProxyConfiguration.featureGates": "feature gates",
-};
+import { type NamedSetting, namedSettings } from "./namedSettings";
 
 /** Earlier versions of this program knew no release before this one, so a cluster can work with what was removed before it. */
 const firstRefused = 35;
@@ -53,64 +35,26 @@ function removedSince(first: number, config: CompleteClusterConfig): Removal[] {
     const before = recordedBefore(minor)
         .filter((earlier) => earlier >= first)
         .map((earlier) => factsOf(earlier) ?? {});
-    const mistake = (path: string, words: string, kubeletArgument?: string): Removal => ({
-        ...(kubeletArgument && { kubeletArgument }),
-        path,
-        words: `Kubernetes 1.${minor} ${words}`,
-        comparedWith: ["cluster.kubernetesVersion"],
+    return namedSettings(config).flatMap((setting) => {
+        const fault = faultOf(setting, present, before);
+        const ofKubelet = setting.topic === "arguments of kubelet" && { kubeletArgument: setting.name };
+        const words = `Kubernetes 1.${minor} ${fault}`;
+        return fault ? [{ ...ofKubelet, path: setting.path, words, comparedWith: ["cluster.kubernetesVersion"] }] : [];
     });
-    const gate = (path: string, topic: string, name: string, value: boolean): Mistake[] => {
-        const words = faultOfGate(name, value, present[topic], namesIn(before, topic));
-        return words ? [mistake(path, words)] : [];
-    };
-
-    return kubeadmSections(config).flatMap(({ root, kubeadm }) => [
-        ...Object.entries(components).flatMap(([path, component]) => {
-            const topic = `arguments of ${component}`;
-            const given = (valueAt(kubeadm, path.split(".")) ?? []) as { name: string; value: string }[];
-            const judged = component === "etcd" && choosesEtcd(config) ? [] : given;
-            return judged.flatMap(({ name, value }, index) => {
-                const place = sayPath(root, [...path.split("."), index]);
-                if (name === "feature-gates" && component !== "etcd") {
-                    return gatesIn(value).flatMap(([of, on]) => gate(`${place}.value`, "feature gates", of, on));
-                }
-                return !present[topic].includes(name) && namesIn(before, topic).includes(name)
-                    ? [
-                          mistake(
-                              `${place}.name`,
-                              `has no argument ${name} of ${component} any more; ${successor(name, present[topic])}`,
-                              component === "kubelet" ? name : undefined,
-                          ),
-                      ]
-                    : [];
-            });
-        }),
-        ...Object.entries(gateFields).flatMap(([path, topic]) =>
-            Object.entries((valueAt(kubeadm, path.split(".")) ?? {}) as Record<string, boolean>).flatMap(
-                ([name, value]) => gate(sayPath(root, [...path.split("."), name]), topic, name, value),
-            ),
-        ),
-    ]);
 }
 
-/** Whether the version of etcd does not depend on that of Kubernetes. */
-function choosesEtcd({ etcd, kubeadm }: CompleteClusterConfig): boolean {
-    return (
-        etcd.topology !== "stacked" ||
-        valueAt(kubeadm, ["clusterConfiguration", "etcd", "local", "imageTag"]) !== undefined
-    );
-}
-
-function namesIn(releases: ReleaseFacts[], topic: string): string[] {
-    return releases.flatMap((facts) => facts[topic] ?? []);
-}
-
-/** Splits the value of the argument feature-gates: "A=true,B=false". */
-function gatesIn(value: string): [name: string, on: boolean][] {
-    return value.split(",").map((gate) => {
-        const [name, on] = gate.split("=");
-        return [name.trim(), on !== "false"];
-    });
+function faultOf(setting: NamedSetting, present: ReleaseFacts, before: ReleaseFacts[]): string | undefined {
+    const { name, topic } = setting;
+    const isRemoved = !isListed(name, present[topic]) && before.some((facts) => isListed(name, facts[topic]));
+    if ("component" in setting) {
+        const words = `has no argument ${name} of ${setting.component} any more; ${successor(name, present[topic])}`;
+        return isRemoved ? words : undefined;
+    }
+    const [wanted, opposite] = setting.isOn ? ["on", "off"] : ["off", "on"];
+    if (present[topic].includes(`${name} (always ${opposite})`)) {
+        return `cannot switch ${name} ${wanted}; remove the feature gate`;
+    }
+    return isRemoved ? `has no feature gate ${name} any more; remove it` : undefined;
 }
 
 /** Arguments of etcd lost the prefix "experimental-" when they became stable, or became feature gates. */
@@ -120,14 +64,4 @@ function successor(name: string, present: string[]): string {
         return "remove it";
     }
     return present.includes(stable) ? `use ${stable}` : "use a feature gate of etcd (feature-gates), or remove it";
-}
-
-/** @param present names of gates; a gate that cannot be switched is followed by " (always on)" or " (always off)" */
-function faultOfGate(name: string, value: boolean, present: string[], before: string[]): string | undefined {
-    const opposite = value ? "off" : "on";
-    if (present.includes(`${name} (always ${opposite})`)) {
-        return `cannot switch ${name} ${value ? "on" : "off"}; remove the feature gate`;
-    }
-    const isName = (one: string) => one === name || one.startsWith(`${name} (`);
-    return !present.some(isName) && before.some(isName) ? `has no feature gate ${name} any more; remove it` : undefined;
 }

@@ -19,6 +19,7 @@ import { hostMistakes } from "./hosts";
 import { initMistakes } from "./initHost";
 import { sayIssue } from "./issueMessages";
 import { versionMistakes } from "./kubernetesVersion";
+import { laterSettings } from "./laterSettings";
 import { loadBalancerMistakes } from "./loadBalancers";
 import { networkMistakes } from "./networks";
 import { oidcMistakes } from "./oidc";
@@ -110,6 +111,7 @@ function comparisons(config: CompleteClusterConfig, count: number | undefined): 
         ...packageMistakes(config),
         ...ownedMistakes(config),
         ...removedSettings(config),
+        ...laterSettings(config),
         ...(outputs.length > 0 ? outputs : rejectedValues(config)),
         ...etcdMistakes(config),
         ...fileMistakes(config),
