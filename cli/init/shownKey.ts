@@ -1,6 +1,7 @@
 import type { Duplex } from "node:stream";
 import { Client, type ServerHostKeyAlgorithm } from "ssh2";
 import { type SshServer, scanHostKeys } from "../../components/ssh/hostKeyScan";
+import { adviceOnRoute } from "../../components/ssh/loginFailure";
 import { within } from "../../components/ssh/sshClient";
 import type { HostKey } from "../../config/schema/hostKey";
 
@@ -48,7 +49,9 @@ export async function shownKey(server: SshServer, bastion?: Client, type?: strin
             return ofOpenSsh;
         }
         const lacks = `it has no host key of the type ${type ?? "ed25519 or ECDSA"}`;
-        throw new Error(message.includes("no matching host key") ? lacks : message || code);
+        throw new Error(
+            message.includes("no matching host key") ? lacks : `${message || code}${adviceOnRoute(message)}`,
+        );
     } finally {
         client.destroy();
     }

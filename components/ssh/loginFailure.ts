@@ -43,11 +43,20 @@ export function silentFailure(status: number | null, stdout: string): string {
 }
 
 /** What to do about a failed login, as a sentence to append; empty if nothing is known. */
-export function adviceOn(reason: string): string {
+export function adviceOn(reason: string, platform: NodeJS.Platform = process.platform): string {
     if (/too many authentication failures/i.test(reason)) {
         return ". If your SSH agent has many keys, name the right one in ssh.privateKeyFile; its .pub file is enough";
     }
-    return /getaddrinfo|Could not resolve hostname/.test(reason) ? `. ${adviceOnAliases("the name")}` : "";
+    return /getaddrinfo|Could not resolve hostname/.test(reason)
+        ? `. ${adviceOnAliases("the name")}`
+        : adviceOnRoute(reason, platform);
+}
+
+/** macOS denies a subnet to a terminal as if there were no route. Source: microsoft/vscode#228862 */
+export function adviceOnRoute(reason: string, platform: NodeJS.Platform = process.platform): string {
+    return platform === "darwin" && /EHOSTUNREACH|No route to host/.test(reason)
+        ? '. If the host runs, give your terminal the permission "Local Network" in System Settings, under Privacy & Security'
+        : "";
 }
 
 export function adviceOnAliases(name: string): string {
