@@ -8,6 +8,14 @@ import { placedHosts, placedLoadBalancers } from "./nodePaths";
 
 /** etcd, kubelet, kube-proxy, controller manager and scheduler. Source: https://kubernetes.io/docs/reference/networking/ports-and-protocols/ */
 const portsOfNodes = [2379, 2380, 2381, 10248, 10249, 10250, 10256, 10257, 10259];
+/**
+ * The TCP ports that network add-ons take on a node, also on loopback.
+ * Sources: Calico's manifests/calico-typha.yaml and felix/config/config_params.go; Cilium's Documentation/operations/system_requirements.rst
+ */
+const portsOfAddons: Record<string, number[]> = {
+    calico: [179, 5473, 9099],
+    cilium: [4240, 4244, 9878, 9879, 9890, 9891, 9963, 9964],
+};
 const ofLoadBalancers = ["cluster.loadBalancer", "cluster.loadBalancers", "cluster.virtualIp"];
 
 /** Finds ports that the load balancers cannot forward. */
@@ -22,17 +30,16 @@ export function forwardMistakes(config: CompleteClusterConfig): Mistake[] {
         return [{ path: "cluster.forward", words, comparedWith: ofLoadBalancers }];
     }
     const range = nodePortRange(config);
-    const [first, last = first] = range.split("-").map(Number);
-    const users = usersOfPorts(config);
     const ofEntries = forward.flatMap(({ port, nodePort, pool }, index) => {
         const path = `cluster.forward[${index}]`;
+        const user = userOfPort(config, port);
         return [
-            users.has(port) && {
+            user !== undefined && {
                 path: `${path}.port`,
-                words: `${port} is ${users.get(port)}; set a different port`,
+                words: `${port} is ${user}; set a different port`,
                 comparedWith: ofLoadBalancers,
             },
-            (nodePort < first || nodePort > last) && {
+            !isInRange(nodePort, range) && {
                 path: `${path}.nodePort`,
                 words: `${nodePort} is outside the NodePort range, ${range}; set the nodePort of your Service, and not its port`,
                 comparedWith: ["cluster.kubeadm.clusterConfiguration.apiServer.extraArgs"],
@@ -53,15 +60,32 @@ export function forwardMistakes(config: CompleteClusterConfig): Mistake[] {
     return [...shared(ports, "a port can be forwarded to only one nodePort"), ...ofEntries];
 }
 
+function isInRange(port: number, range: string): boolean {
+    const [first, last = first] = range.split("-").map(Number);
+    return port >= first && port <= last;
+}
+
 /** What else needs a port on the hosts of the load balancers. */
-function usersOfPorts(config: CompleteClusterConfig): Map<number, string> {
+function userOfPort(config: CompleteClusterConfig, port: number): string | undefined {
     const balancers = placedLoadBalancers(config).map(({ balancer }) => balancer);
+    if (balancers.some((balancer) => balancer.port === port)) {
+        return "the port of the Kubernetes API on the load balancers";
+    }
+    if (balancers.some(({ ssh }) => (ssh?.port ?? config.ssh.port) === port)) {
+        return "the SSH port of a load balancer";
+    }
     const isOnNode = balancers.some(({ host }) => placedHosts(config).some(({ node }) => isKnownAs(node, host)));
-    const usedBy = (ports: number[], words: string): [number, string][] => ports.map((port) => [port, words]);
-    const ofKubernetes = [bindPortOf(config), ...portsOfNodes, ...(config.forward ?? []).map((one) => one.nodePort)];
-    return new Map([
-        ...usedBy(isOnNode ? ofKubernetes : [], "used by Kubernetes on the host of a load balancer"),
-        ...balancers.flatMap(({ ssh }) => usedBy([ssh?.port ?? config.ssh.port], "the SSH port of a load balancer")),
-        ...balancers.flatMap(({ port }) => usedBy([port], "the port of the Kubernetes API on the load balancers")),
-    ]);
+    return isOnNode ? userOnNode(config, port) : undefined;
+}
+
+function userOnNode(config: CompleteClusterConfig, port: number): string | undefined {
+    const { cni } = config.network;
+    if ([bindPortOf(config), ...portsOfNodes].includes(port)) {
+        return "used by Kubernetes on the host of a load balancer";
+    }
+    if (typeof cni === "string" && portsOfAddons[cni]?.includes(port)) {
+        return `used by ${cni} on the host of a load balancer`;
+    }
+    const range = nodePortRange(config);
+    return isInRange(port, range) ? `in the NodePort range, ${range}, and a load balancer runs on a node` : undefined;
 }

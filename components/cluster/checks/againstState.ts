@@ -2,9 +2,11 @@ import * as pulumi from "@pulumi/pulumi";
 import { pausedWorkers } from "../../../config/pools";
 import { ConfigError } from "../../../config/validation/configError";
 import { encodingMistakes } from "../../../config/validation/files";
+import { foreignValues } from "../../addons/foreignValues";
 import { checkNetworkChange } from "../../addons/networkChange";
 import { checkPodRanges } from "../../addons/podRanges";
 import { checkServiceProxy } from "../../addons/serviceProxy";
+import { takenPorts } from "../../addons/takenPorts";
 import type { ClusterInputs } from "../clusterInputs";
 import { withoutStandIns } from "../lateAddresses";
 import type { PreviousCluster } from "../previousCluster";
@@ -79,7 +81,7 @@ export async function checkAgainstState(run: Run, last: LastState): Promise<Find
 
 /** Returns the warnings. */
 function compare(
-    { name, plan, manifest, manifests, runner, recovery }: ClusterInputs,
+    { name, plan, manifest, manifests, runner, recovery, unknown = [] }: ClusterInputs,
     previous: PreviousCluster,
 ): string[] {
     const { steps, hasRun, joined, hosts, network } = previous;
@@ -87,8 +89,14 @@ function compare(
     refuseFailingJoins(plan, previous);
     const ofManifests = [manifest, ...manifests.values()].flatMap((one) => one?.mistake ?? []);
     const garbled = hasRun ? [] : [...encodingMistakes(plan), ...ofManifests];
-    if (garbled.length > 0) {
-        throw new ConfigError(garbled, name);
+    const isNew = !hasRun && !recovery && !plan.adopted && !plan.masters.some(({ adopt }) => adopt);
+    const mistakes = [
+        ...garbled,
+        ...(isNew && unknown.length === 0 ? foreignValues(plan) : []),
+        ...(recovery?.isPending ? [] : takenPorts(plan, manifests)),
+    ];
+    if (mistakes.length > 0) {
+        throw new ConfigError(mistakes, name);
     }
     const objects = manifest?.objects ?? [];
     const hasNodes = !recovery?.isPending && [...joined].some((host) => hosts.get(host)?.role !== "etcd");
