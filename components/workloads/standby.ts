@@ -2,7 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { forwardedNodes } from "../../config/forwarding";
 import { runStep } from "../ssh/hostScripts";
-import { type HostCommand, runOnHosts } from "../ssh/runOnHosts";
+import { type HostCommand, type RunOptions, runOnHosts } from "../ssh/runOnHosts";
 import type { SshAccess } from "../ssh/sshAccess";
 
 /**
@@ -13,6 +13,9 @@ export class Standby {
     private readonly backEnds: Set<string>;
     private readonly nodes = new Set<string>();
     private readonly warned = new Set<string>();
+    /** The load balancers whose last command has failed. */
+    private readonly silent = new Set<string>();
+    private retry?: Promise<void>;
     private lastChange: Promise<void> = Promise.resolve();
 
     /** @param cluster gets the warnings */
@@ -32,37 +35,63 @@ export class Standby {
     async add(node: string): Promise<void> {
         if (this.backEnds.has(node)) {
             this.nodes.add(node);
-            await this.publish();
+            await this.inTurn(() => this.send());
         }
     }
 
     async remove(node: string): Promise<void> {
         if (this.nodes.delete(node)) {
-            await this.publish();
+            await this.inTurn(() => this.send());
         }
     }
 
-    /** Replaces the whole list, and so also that of an unfinished run. */
+    /** Replaces the whole list on all load balancers, and so also that of an unfinished run. */
     publish(): Promise<void> {
-        this.lastChange = this.lastChange.then(() => (this.plan.forward?.length ? this.send() : undefined));
+        return this.inTurn(async () => {
+            await this.retry;
+            await this.send();
+            await this.retry;
+        });
+    }
+
+    private inTurn(change: () => Promise<void>): Promise<void> {
+        this.lastChange = this.lastChange.then(() => (this.plan.forward?.length ? change() : undefined));
         return this.lastChange;
     }
 
-    /** A load balancer that is off must not stop an upgrade. It starts with an empty list. */
+    /** A load balancer that is off must not stop or delay an upgrade, so it is tried in the background. It starts with an empty list. */
     private async send(): Promise<void> {
-        const names = this.plan.loadBalancers.map(({ name }) => name);
+        const answering = this.plan.loadBalancers.map(({ name }) => name).filter((name) => !this.silent.has(name));
+        const silent = [...this.silent];
         const command = await this.commandOf(["standby", ...this.nodes].join(" "));
+        if (silent.length > 0) {
+            this.retry ??= this.sendTo(silent, command, {}).finally(() => {
+                this.retry = undefined;
+            });
+        }
+        await this.sendTo(answering, command, { say: (words) => void pulumi.log.debug(words) });
+    }
+
+    private async sendTo(names: string[], command: HostCommand, options: RunOptions): Promise<void> {
         const commands = names.map((name) => ({ ...this.access.login(name), ...command }));
-        const outcomes = await runOnHosts(commands, { say: (words) => void pulumi.log.debug(words) });
-        for (const [index, outcome] of outcomes.entries()) {
-            if ("failed" in outcome && !this.warned.has(names[index])) {
-                this.warned.add(names[index]);
-                pulumi.log.warn(
-                    `${names[index]} was not told which nodes are being drained, so connections through it may fail (${outcome.failed}). ` +
-                        `After this run, reboot it, or run '${runStep("standby")} </dev/null' on it`,
-                    this.cluster,
-                );
+        for (const [index, outcome] of (await runOnHosts(commands, options)).entries()) {
+            if ("failed" in outcome) {
+                this.silent.add(names[index]);
+                this.warnOnce(names[index], outcome.failed);
+            } else {
+                this.silent.delete(names[index]);
             }
+        }
+    }
+
+    private warnOnce(name: string, reason: string): void {
+        if (!this.warned.has(name)) {
+            this.warned.add(name);
+            pulumi.log.warn(
+                `${name} was not told which nodes are being drained, so connections through it may fail (${reason}). ` +
+                    `After this run, reboot it, or run '${runStep("standby")} </dev/null' on it`,
+                this.cluster,
+            );
         }
     }
 }

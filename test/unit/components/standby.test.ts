@@ -1,8 +1,9 @@
 import { strict as assert } from "node:assert";
+import { setImmediate } from "node:timers/promises";
 import { RolloutWaits } from "../../../components/workloads/rolloutWaits";
 import { Standby } from "../../../components/workloads/standby";
 import { planCluster } from "../../../config/clusterPlan";
-import { hostKey, pairCluster } from "../../support/configs/examples";
+import { hostKey, pairCluster, smallCluster } from "../../support/configs/examples";
 
 describe("the standby of nodes in a rollout", () => {
     let events: string[];
@@ -75,6 +76,35 @@ describe("the standby of nodes in a rollout", () => {
         await Promise.all([standby.add("w1"), standby.add("w2")]);
         await standby.remove("w1");
         assert.deepEqual(events.slice(1), ["standby w1 w2", "standby w2"]);
+    });
+
+    it("waits only once for a load balancer that is off, and tells it again at the end", async () => {
+        const tries: (() => void)[] = [];
+        // The first login fails at once. The later ones fail when the test says so.
+        const login = () => ({
+            connection: new Promise((_, reject) => {
+                tries.push(() => reject(new Error("off")));
+                if (tries.length === 1) {
+                    tries[0]();
+                }
+            }),
+        });
+        const plan = planCluster(smallCluster({ forward: [{ port: 80, nodePort: 30080 }] }));
+        const standby = new Standby(plan, { login } as never, async (command) => ({ command, stdin: "" }));
+        for (const _ of [1, 2, 3]) {
+            await standby.add("w1");
+            await standby.remove("w1");
+        }
+        assert.equal(tries.length, 2);
+
+        const ended = standby.publish();
+        tries[1]();
+        while (tries.length < 3) {
+            await setImmediate();
+        }
+        tries[2]();
+        await ended;
+        assert.equal(warnings.length, 1);
     });
 
     it("asks no load balancer without the setting", async () => {
