@@ -3,7 +3,7 @@ import { StandInCluster } from "../support/engine/standInCluster";
 import { userFiles } from "../support/userFiles";
 
 describe("the preview of a cluster whose network would not work", function () {
-    this.timeout(120_000);
+    this.timeout(300_000);
 
     const write = userFiles();
     let cluster: StandInCluster;

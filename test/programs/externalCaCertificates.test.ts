@@ -75,7 +75,7 @@ describe("certificates for a master with user-provided CAs", () => {
             name.endsWith(".conf") ? [name] : [`${name}.crt`, `${name}.key`],
         );
         const shared = ["ca.crt", "front-proxy-ca.crt", "etcd/ca.crt", "sa.key", "sa.pub"].map((file) => `pki/${file}`);
-        assert.deepEqual(paths.sort(), [...pairs, ...shared, "kubeadm-ha-encryption.yaml"].sort());
+        assert.deepEqual(paths.sort(), [...pairs, ...shared, "pki/kubeadm-ha-encryption.yaml"].sort());
     });
 
     it("point the administrator to the endpoint, and components to the local API server", () => {
