@@ -60,7 +60,11 @@ describe("NetworkPolicies with flannel @long", function () {
     it("let packets pass when the agent is gone, and 'status' is red", async () => {
         upWith(false);
         await helloIs("reached");
-        assert.match(cluster.stack.status().output, /^red .*NetworkPolicy is not enforced: network.policies is false/m);
+        // The DaemonSet stays until its pods have ended.
+        await eventually(async () => {
+            const { output } = cluster.stack.status();
+            assert.match(output, /^red .*NetworkPolicy is not enforced: network.policies is false/m);
+        });
     });
 
     it("cut no traffic in a cluster that had a policy first, until the setting asks for that", async () => {
