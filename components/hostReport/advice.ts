@@ -3,6 +3,7 @@ import { type ClusterStatus, type HostStatus, isReady } from "./clusterStatus";
 import type { Advice } from "./finding";
 import type { Difference } from "./hostAnswer";
 import { isLacking, lacksBlockingTaint, type NodeDifference } from "./nodeDifferences";
+import { lacksMasters, lacksQuorum } from "./outage";
 import { hasInvalidCertificate, healthyMembers, repairOf } from "./repairs";
 
 /** @param name default: all hosts */
@@ -103,10 +104,10 @@ export const adviceOn = {
         if (host.etcd && !host.etcd.hasLeader) {
             return "follow the advice for its etcd member";
         }
-        return (
-            repairFirst(host, status) ??
-            `${logOf("kube-apiserver")}. Correct that setting and run 'pulumi up'; if the host is at fault, ${joinAnew}`
-        );
+        const advice = lacksQuorum(status)
+            ? "follow the advice for etcd's quorum"
+            : `${logOf("kube-apiserver")}. Correct that setting and run 'pulumi up'; if the host is at fault, ${joinAnew}`;
+        return repairFirst(host, status) ?? advice;
     },
 
     silentMember(host: HostStatus, status: ClusterStatus): Advice {
@@ -135,12 +136,6 @@ function repairFirst(host: HostStatus, status: ClusterStatus): Advice | undefine
     return starts.length + restores.length > 0 ? runRepair(status, host.name) : undefined;
 }
 
-/** While the endpoint works, a member without a leader is only cut off from the others. */
-export function lacksQuorum({ hosts, endpointReady }: ClusterStatus): boolean {
-    const works = endpointReady || hosts.some(({ loadBalancer }) => loadBalancer?.forwards);
-    return !works && hosts.some(({ etcd }) => etcd?.answers) && !hosts.some(({ etcd }) => etcd?.hasLeader);
-}
-
 /** Only a host that is off may be lost: `lost: true` removes its etcd member, which needs a quorum. */
 export function adviceForSilentHost(
     { name, role, node, failedAt, sshSymptom }: HostStatus,
@@ -164,7 +159,7 @@ export function adviceForSilentHost(
     if (sshSymptom !== "unreachable") {
         return "check its address, its SSH server and the network to it";
     }
-    if (lacksQuorum(status)) {
+    if (lacksMasters(status) || lacksQuorum(status)) {
         return "switch it on, or check the network to it";
     }
     return isReady(node)

@@ -1,7 +1,7 @@
 import { commandLine } from "../../config/commandLine";
 import { fullEtcd } from "../hostFiles/etcdQuota";
 import { failedAtInWords } from "../ssh/failure";
-import { adviceForSilentHost, adviceOn, lacksQuorum, logOf, repairCommand, runRepair } from "./advice";
+import { adviceForSilentHost, adviceOn, logOf, repairCommand, runRepair } from "./advice";
 import {
     type ClusterStatus,
     type EtcdStatus,
@@ -13,6 +13,7 @@ import {
 import { type Finding, red, yellow } from "./finding";
 import { portProblems } from "./forwardedPorts";
 import { differenceInWords } from "./hostAnswer";
+import { lacksMasters, lacksQuorum, mastersRecovery, quorumRecovery } from "./outage";
 import { type PauseStatus, pauseProblems } from "./pausedHosts";
 import { healthyMembers, lacksNode, repairOf } from "./repairs";
 import { kubeletCertificateProblems, restartingUnits, stoppedUnits } from "./unitProblems";
@@ -69,12 +70,12 @@ export function consequences(host: HostStatus, status: ClusterStatus, returning:
 }
 
 function clusterProblems(status: ClusterStatus, now: number): Finding[] {
-    const { endpointReady, casEnd, hosts, unknownMembers, unknownNodes, virtualIp } = status;
+    const { casEnd, hosts, unknownMembers, unknownNodes, virtualIp } = status;
     const holders = hosts.filter(({ loadBalancer }) => loadBalancer?.hasVirtualIp).map(({ name }) => name);
     const balancers = hosts.filter(({ role }) => role === "load-balancer");
     const areKnown = balancers.every(({ loadBalancer }) => loadBalancer);
     return [
-        ...(endpointReady === false ? [outage(status)] : []),
+        ...outage(status),
         ...(virtualIp && (areKnown ? holders.length !== 1 : holders.length > 1)
             ? [
                   red(
@@ -118,13 +119,19 @@ function clusterProblems(status: ClusterStatus, now: number): Finding[] {
     ];
 }
 
-function outage(status: ClusterStatus): Finding {
-    return lacksQuorum(status)
-        ? red(
-              "etcd has no quorum, so the API does not answer",
-              `switch the hosts of the other members on, and run '${repairCommand(status)}'; if they are lost, follow docs/recovery.md`,
-          )
-        : red(`the endpoint ${status.endpoint} does not lead to a ready API server`, adviceOn.endpoint(status));
+/** The finding that explains the others. */
+function outage(status: ClusterStatus): Finding[] {
+    if (lacksMasters(status)) {
+        const advice = `switch the masters on, or check the network to them; if they are lost, ${mastersRecovery(status)}`;
+        return [red("no master of the cluster answers", advice)];
+    }
+    if (lacksQuorum(status)) {
+        const advice = `switch the hosts of the other members on, and run '${repairCommand(status)}'; if they are lost, ${quorumRecovery(status)}`;
+        return [red("etcd has no quorum, so the API does not answer", advice)];
+    }
+    return status.endpointReady === false
+        ? [red(`the endpoint ${status.endpoint} does not lead to a ready API server`, adviceOn.endpoint(status))]
+        : [];
 }
 
 function hostProblems(host: HostStatus, status: ClusterStatus, now: number): Finding[] {
