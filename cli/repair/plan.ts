@@ -3,6 +3,7 @@ import { lacksBlockingTaint, type NodeDifference } from "../../components/hostRe
 import { consequences, problemsOf } from "../../components/hostReport/problems";
 import { type Repair, repairOf } from "../../components/hostReport/repairs";
 import { type Finding, findingsInWords } from "../findings";
+import { oncePerMachine } from "../machines";
 import type { Differences } from "./differences";
 
 export interface HostRepair extends Repair {
@@ -47,7 +48,7 @@ export function planRepairs(status: ClusterStatus, names: string[]): RepairPlan 
     });
     const tainted = repairs.filter(({ createsNode, givesNode }) => createsNode || givesNode.some(lacksBlockingTaint));
     const lastForPods = status.noNodeForPods ? tainted.map(({ host }) => host.name) : [];
-    return { repairs, left: new Map(left), lastForPods };
+    return { repairs, left: oncePerMachine(status, new Map(left)), lastForPods };
 }
 
 /** The same repair would fail again. @param failed names of the hosts whose repair has failed */
@@ -59,7 +60,7 @@ export function problemsAfter(failed: string[], status: ClusterStatus): Map<stri
             advisesRepair(one) ? { level: one.level, words: one.words, advice } : one;
         problems.set(name, (problems.get(name) ?? []).map(withAdvice));
     }
-    return problems;
+    return oncePerMachine(status, problems);
 }
 
 function advisesRepair({ remediedBy }: Finding): boolean {

@@ -8,21 +8,21 @@ import {
 import type { NetworkPart } from "../../components/hostReport/podNetwork";
 import { failedAtInWords } from "../../components/ssh/failure";
 import type { Finding } from "../findings";
-import { findingsInWords, worstOf } from "../findings";
+import { findingsInWords } from "../findings";
+import { type Machine, machinesOf, oncePerMachine } from "../machines";
 import { table } from "../table";
 
 export const titles = ["host", "", "role", "state", "version", "etcd", "certificates"];
 
-/** Renders one screen: the cluster, a table of its hosts, then the problems. Healthy workers share one line. */
+/** Renders one screen: the cluster, a table of its machines, then the problems. Healthy workers share one line. */
 export function inWords(status: ClusterStatus, problems: Map<string, Finding[]>): string {
-    const { hosts } = status;
-    const isCalm = ({ name, role, paused }: HostStatus) =>
-        role === "worker" && !paused && worstOf(problems.get(name)) === "green";
-    const calm = hosts.filter(isCalm);
-    const single = calm.length > 1 ? hosts.filter((host) => !isCalm(host)) : hosts;
-    const rows = single.map((host) => hostRow(host.name, host, worstOf(problems.get(host.name))));
-    if (single !== hosts) {
-        rows.push(hostRow(`${calm[0].name} … ${calm.at(-1)?.name} (${calm.length})`, calm[0], "green"));
+    const machines = machinesOf(status, problems);
+    const isCalm = ({ host, level }: Machine): boolean => host.role === "worker" && !host.paused && level === "green";
+    const calm = machines.filter(isCalm);
+    const single = calm.length > 1 ? machines.filter((machine) => !isCalm(machine)) : machines;
+    const rows = single.map((machine) => machineRow(machine));
+    if (single !== machines) {
+        rows.push(machineRow(calm[0], `${calm[0].host.name} … ${calm.at(-1)?.host.name} (${calm.length})`));
     }
     return [
         headingOf(status),
@@ -30,7 +30,7 @@ export function inWords(status: ClusterStatus, problems: Map<string, Finding[]>)
         ...portLines(status),
         "",
         table(titles, rows),
-        ...(problems.size > 0 ? ["", ...findingsInWords(problems)] : []),
+        ...(problems.size > 0 ? ["", ...findingsInWords(oncePerMachine(status, problems))] : []),
     ]
         .join("\n")
         .trimEnd();
@@ -65,14 +65,16 @@ export function partInWords({ state, ready, desired }: NetworkPart): string {
     return state === "installed" ? `${ready} of ${desired} ready` : state;
 }
 
-/** Cells of a table for a host. */
-export function hostRow(title: string, host: HostStatus, level: string): string[] {
-    const { role, node, etcd, certificatesEnd, loadBalancer } = host;
+/** Cells of a table for a machine. */
+export function machineRow({ host, balancer, level }: Machine, title = host.name): string[] {
+    const { node, etcd, certificatesEnd, paused } = host;
+    const roles = balancer ? [host, balancer] : [host];
+    const hasVirtualIp = roles.some(({ loadBalancer }) => loadBalancer?.hasVirtualIp);
     return [
         title,
         level,
-        role.replace("-", " "),
-        [stateOf(host), loadBalancer?.hasVirtualIp && "has the virtual IP address", host.paused && "paused"]
+        roles.map(({ role }) => role.replace("-", " ")).join(", "),
+        [...new Set(roles.map(stateOf)), hasVirtualIp && "has the virtual IP address", paused && "paused"]
             .filter(Boolean)
             .join(", "),
         node?.version ?? "",

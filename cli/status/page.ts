@@ -1,18 +1,16 @@
-import type { ClusterStatus, HostStatus } from "../../components/hostReport/clusterStatus";
+import type { ClusterStatus } from "../../components/hostReport/clusterStatus";
 import type { Finding } from "../findings";
-import { inOrder, worstOf } from "../findings";
-import { headingOf, hostRow, networkLine, portLines, titles } from "./inWords";
+import { inOrder } from "../findings";
+import { type Machine, machinesOf, oncePerMachine } from "../machines";
+import { headingOf, machineRow, networkLine, portLines, titles } from "./inWords";
 import { drawTopology, escapeXml } from "./topology";
 
 /** Renders the status as one HTML page that loads nothing else. @param time when the hosts were asked */
 export function pageOf(status: ClusterStatus, problems: Map<string, Finding[]>, time: Date): string {
     const cells = (values: string[], tag: string) =>
         values.map((value) => `<${tag}>${escapeXml(value)}</${tag}>`).join("");
-    const row = (host: HostStatus) => {
-        const level = worstOf(problems.get(host.name));
-        return `<tr class="${level}">${cells(hostRow(host.name, host, level), "td")}</tr>`;
-    };
-    const found = inOrder(problems).map(
+    const row = (machine: Machine): string => `<tr class="${machine.level}">${cells(machineRow(machine), "td")}</tr>`;
+    const found = inOrder(oncePerMachine(status, problems)).map(
         ({ name, level, words, advice }) =>
             `<li class="${level}">${name && `<b>${escapeXml(name)}</b> `}${escapeXml(words)}<small>${escapeXml(advice)}</small></li>`,
     );
@@ -37,7 +35,7 @@ ${found.join("\n")}
 ${drawTopology(status, problems)}
 <table>
 <tr>${cells(titles, "th")}</tr>
-${status.hosts.map(row).join("\n")}
+${machinesOf(status, problems).map(row).join("\n")}
 </table>
 <p><small>${time.toISOString().slice(0, 19)}Z</small></p>
 </html>

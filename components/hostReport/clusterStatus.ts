@@ -53,6 +53,8 @@ export interface HostStatus {
     name: string;
     role: Role;
     address: string;
+    /** Of a load balancer on a master: the name of that master. */
+    master?: string;
     /** Why the host has given no report, or only a part of it. */
     silent?: string;
     /** Set together with `silent`. */
@@ -183,7 +185,8 @@ export function statusOf(
         ...(podNetwork && { podNetwork }),
         hosts: asked.map((host) => {
             const node = byName.get(host.name);
-            const status = hostStatusOf(host, node, members, addon);
+            const master = plan.loadBalancers.find(({ name }) => name === host.name)?.master;
+            const status = { ...hostStatusOf(host, node, members, addon), ...(master && { master }) };
             return host.paused ? withPause(status, node, plan, lacks[host.name]) : status;
         }),
         listsNodes: nodes.length > 0 || answers.some(({ facts }) => facts.nodes === "listed"),

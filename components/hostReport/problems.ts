@@ -159,9 +159,15 @@ function problemsInUse(host: HostStatus, status: ClusterStatus, now: number): Fi
     ];
 }
 
+/** The load balancer on a master is the same machine, about which the master's Node tells more. */
 function silence(host: HostStatus, status: ClusterStatus): Finding[] {
-    const { failedAt, silent } = host;
-    return failedAt ? [red(`${failedAtInWords(failedAt)}: ${silent}`, adviceForSilentHost(host, status))] : [];
+    const { failedAt } = host;
+    if (!failedAt) {
+        return [];
+    }
+    const master = host.master ? status.hosts.find(({ name }) => name === host.master) : undefined;
+    const machine = master?.failedAt === failedAt ? master : { ...host, node: master?.node ?? host.node };
+    return [red(`${failedAtInWords(failedAt)}: ${machine.silent}`, adviceForSilentHost(machine, status))];
 }
 
 function membershipProblems({ membership, node }: HostStatus): Finding[] {

@@ -1,6 +1,8 @@
 import { strict as assert } from "node:assert";
 import { inOrder } from "../../../cli/findings";
+import { planInWords, planRepairs } from "../../../cli/repair/plan";
 import { inWords } from "../../../cli/status/inWords";
+import { pageOf } from "../../../cli/status/page";
 import { placesOf } from "../../../components/hostFiles/places";
 import { statusOf } from "../../../components/hostReport/clusterStatus";
 import { parseAnswer } from "../../../components/hostReport/hostAnswer";
@@ -66,5 +68,44 @@ describe("status of a cluster with dead machines", () => {
         ]) {
             assert.doesNotMatch(text, /recover|quorum/);
         }
+    });
+
+    describe("with load balancers on the masters", () => {
+        const node = (name: string, ready = "Ready") => `node\t${name}\tv1.37.2\t\t\t\t${ready}`;
+        const m1 = [...facts(...withLeader, "api-server\t200", "endpoint\t200", "reboot\t"), node("m1"), node("m2")];
+        const answers = {
+            m1,
+            "m1-lb": [...balancer("200"), ...facts("virtual-ip\tyes", "reboot\t", "stopped\tkubeadm-ha-health-check")],
+        };
+
+        it("has one row for each machine, in the colour of its worse role", () => {
+            const { status, problems, text } = examined(answers, onMasters);
+            assert.deepEqual(
+                text.match(/^[mw]\d.*/gm).map((row) => row.split(/ {2,}/).slice(0, 4).join("|")),
+                [
+                    "m1|red|master, load balancer|Ready, forwards to 1 of 1 masters, has the virtual IP address",
+                    "m2|red|master, load balancer|does not answer",
+                    "m3|red|master, load balancer|does not answer",
+                    "w1|red|worker|does not answer",
+                ],
+            );
+            assert.equal(pageOf(status, problems, new Date()).match(/<tr class/g).length, 4);
+        });
+
+        it("shows a finding of the machine once, and one of the load balancer under its name", () => {
+            const { status, problems, text } = examined(answers, onMasters);
+            const page = pageOf(status, problems, new Date()).match(/<li.*/g).join().replaceAll("</b>", ":");
+            for (const shown of [text, page, planInWords(planRepairs(status, []))]) {
+                assert.deepEqual(shown.match(/m\S+(?=: does not answer)/g), ["m2", "m3"]);
+                assert.deepEqual(shown.match(/m\S+(?=: needs a reboot)/g), ["m1"]);
+            }
+            assert.match(text, /^red +m1-lb: kubeadm-ha-health-check does not run\n.*repair -- m1-lb /m);
+        });
+
+        it("keeps both roles of a dead machine red for programs, with one advice", () => {
+            const { problems } = examined(answers, onMasters);
+            assert.match(problems.get("m2")[0].advice, /^its Node is Ready/);
+            assert.deepEqual(problems.get("m2-lb"), problems.get("m2"));
+        });
     });
 });
