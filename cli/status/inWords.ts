@@ -7,6 +7,7 @@ import {
 } from "../../components/hostReport/clusterStatus";
 import type { NetworkPart } from "../../components/hostReport/podNetwork";
 import { failedAtInWords } from "../../components/ssh/failure";
+import { commandLine } from "../../config/commandLine";
 import type { Finding } from "../findings";
 import { findingsInWords } from "../findings";
 import { type Machine, machinesOf, oncePerMachine } from "../machines";
@@ -26,7 +27,7 @@ export function inWords(status: ClusterStatus, problems: Map<string, Finding[]>)
     }
     return [
         headingOf(status),
-        ...networkLine(status),
+        ...networkLines(status),
         ...portLines(status),
         "",
         table(titles, rows),
@@ -45,10 +46,13 @@ export function headingOf(status: ClusterStatus): string {
     return `Stack ${stack}: Kubernetes ${kubernetesVersion}, endpoint ${endpoint}${answer}${cas}${snapshot}`;
 }
 
-/** Describes the pod network in one line, if it is known. */
-export function networkLine(status: ClusterStatus): string[] {
+/** Describes the pod network, if it is known. Its pods are ready even if a firewall drops their traffic. */
+export function networkLines(status: ClusterStatus): string[] {
     const parts = networkParts(status).map((part) => `${part.name} ${partInWords(part)}`);
-    return parts.length > 0 ? [`Pod network: ${parts.join(", ")}`] : [];
+    const verify = commandLine("verify", `--stack ${status.stack}`);
+    return parts.length > 0
+        ? [`Pod network: ${parts.join(", ")}`, `Traffic between nodes: not tested, run '${verify}'`]
+        : [];
 }
 
 /** Names the working backends of each port of `forward`, as the load balancer with the virtual IP address sees them. */

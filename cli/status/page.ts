@@ -2,7 +2,7 @@ import type { ClusterStatus } from "../../components/hostReport/clusterStatus";
 import type { Finding } from "../findings";
 import { inOrder } from "../findings";
 import { type Machine, machinesOf, oncePerMachine } from "../machines";
-import { headingOf, machineRow, networkLine, portLines, titles } from "./inWords";
+import { headingOf, machineRow, networkLines, portLines, titles } from "./inWords";
 import { drawTopology, escapeXml } from "./topology";
 
 /** Renders the status as one HTML page that loads nothing else. @param time when the hosts were asked */
@@ -29,7 +29,7 @@ td { border-top: 1px solid light-dark(#d0d7de, #3d444d) }
 tr.red td:nth-child(2) { color: light-dark(#cf222e, #f85149) } tr.yellow td:nth-child(2) { color: light-dark(#9a6700, #d29922) }
 </style>
 <h1>${escapeXml(headingOf(status))}</h1>
-${[...networkLine(status), ...portLines(status)].map((line) => `<p>${escapeXml(line)}</p>\n`).join("")}<ul>
+${[...networkLines(status), ...portLines(status)].map((line) => `<p>${escapeXml(line)}</p>\n`).join("")}<ul>
 ${found.join("\n")}
 </ul>
 ${drawTopology(status, problems)}

@@ -1,6 +1,6 @@
 import { strict as assert } from "node:assert";
 import { exitStatusOf, inOrder } from "../../../cli/findings";
-import { networkLine } from "../../../cli/status/inWords";
+import { inWords } from "../../../cli/status/inWords";
 import { pageOf } from "../../../cli/status/page";
 import { drawTopology } from "../../../cli/status/topology";
 import { placesOf } from "../../../components/hostFiles/places";
@@ -227,8 +227,9 @@ describe("status of the pod network", () => {
         const status = examined([flannel(), dns(2, 1)]);
         const problems = problemsOf(status, now);
         const line = "Pod network: flannel 4 of 4 ready, kube-proxy missing, CoreDNS 1 of 2 ready";
-        assert.deepEqual(networkLine(status), [line]);
-        assert.ok(pageOf(status, problems, new Date(now)).includes(line));
+        const caveat = "Traffic between nodes: not tested, run 'npm run verify -- --stack prod'";
+        assert.deepEqual(inWords(status, problems).split("\n").slice(1, 3), [line, caveat]);
+        assert.ok(pageOf(status, problems, new Date(now)).includes(`<p>${line}</p>\n<p>${caveat}</p>`));
         const red = [...drawTopology(status, problems).matchAll(/<g class="red"><title>(.*)/g)].map(([, name]) => name);
         assert.deepEqual(red, ["kube-proxy"]);
         assert.equal(exitStatusOf(problems), 2);
