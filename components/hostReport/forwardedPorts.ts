@@ -1,4 +1,4 @@
-import { type Finding, yellow } from "./finding";
+import { type Finding, red } from "./finding";
 import { type HostAnswer, wordsOf } from "./hostAnswer";
 
 /** A port of `forward` on one load balancer, with the names of the nodes that accept its connections. */
@@ -22,7 +22,7 @@ export function portProblems(ports: PortStatus[] = []): Finding[] {
     return ports
         .filter(({ active, standby }) => active.length + standby.length === 0)
         .map(({ port }) =>
-            yellow(
+            red(
                 `port ${port} has no working backend`,
                 "create a Service with the nodePort that 'forward' names, and give it a ready pod; if it has one, allow TCP from this host to that port of the nodes",
             ),

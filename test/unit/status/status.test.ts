@@ -82,7 +82,7 @@ describe("status of a cluster", () => {
         assert.match(problemsOf(status).get("lb")?.[0].advice ?? "", /^run 'pulumi up'/);
     });
 
-    it("shows the working backends of each forwarded port, and a port without any as yellow", () => {
+    it("shows the working backends of each forwarded port, and a port without any as red", () => {
         const lb = answer(
             "fact\tforwards\t200",
             "fact\tbackends\tm1:6443",
@@ -97,7 +97,7 @@ describe("status of a cluster", () => {
         ]);
         assert.deepEqual(
             problems.get("lb").map(({ level, words }) => `${level}: ${words}`),
-            ["yellow: port 443 has no working backend"],
+            ["red: port 443 has no working backend"],
         );
     });
 
