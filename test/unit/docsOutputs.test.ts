@@ -51,5 +51,6 @@ describe("output in the emergency procedures", () => {
         const { masters } = parse(codeIn(page(path), "yaml")[0]);
         const plan = planCluster(smallCluster({ masters, ssh: { knownHosts: "./known_hosts" } }));
         assertShows(path, summary(plan, previousWith(["m1", "m2", "m3", "w1"]), "m1"));
+        assert.deepEqual(masters.at(-1).taints, []);
     });
 });

@@ -6,6 +6,7 @@ import { masterRole } from "../../hostReport/nodeDifferences";
 import { secretIfAny } from "../../pulumi/keepSecret";
 import { waitFor } from "../../pulumi/waiting";
 import type { AnyMaster } from "../../ssh/anyMaster";
+import { successorWarnings } from "../checks/successors";
 import type { PreviousCluster, TaintRecord } from "../previousCluster";
 import type { Run } from "../run";
 import { someNames } from "../someNames";
@@ -29,6 +30,9 @@ async function recordAndApply(
 ): Promise<pulumi.Resource[]> {
     const { inputs, plan, work, anyMaster, cluster: parent } = run;
     const cluster = inputs.name;
+    for (const warning of successorWarnings(plan, previous)) {
+        pulumi.log.warn(warning, parent);
+    }
     const record = taintRecord(plan, previous);
     const isDue = record.applied !== record.change;
     if (!isDue && !previous.taints && ![...plan.masters, ...plan.workers].some(({ taints }) => taints)) {
