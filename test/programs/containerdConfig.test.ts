@@ -50,6 +50,9 @@ describe("containerd configuration on a host", () => {
         host = new HostFolder();
         folder = join(host.path, "etc/containerd");
         mkdirSync(folder);
+        // These folders are values in containerd's settings, and nothing reads them here.
+        const corrections = "scripts/lib/node/containerd-corrections.sh";
+        host.write(corrections, host.read(corrections).replaceAll(host.path, ""));
     });
     afterEach(() => host.remove());
 
@@ -74,7 +77,7 @@ describe("containerd configuration on a host", () => {
         write("debug.toml", '[debug]\nlevel = "debug"\n');
         const said = configure();
         assert.match(said, /keeps the previous containerd configuration in .*config-before-kubeadm-ha\.toml/);
-        assert.match(said, /replaced settings: \w+sync_fs = false, sandbox = '.*pause:3\.8', SystemdCgroup = false$/);
+        assert.match(said, /replaced settings: \w+sync_fs = false, sandbox = '.*pause:3\.8', SystemdCgroup = false$/m);
         const now = dump();
         for (const kept of [
             /^root = '\/data\/containerd'/m,
@@ -87,6 +90,70 @@ describe("containerd configuration on a host", () => {
         ]) {
             assert.match(now, kept);
         }
+    });
+
+    describe("with which pods would not run", () => {
+        const runtime = "io.containerd.cri.v1.runtime";
+        const withRuntime = (settings: object) => ({ plugins: { [runtime]: settings } });
+        const toml = (settings: object): string => stringify({ version: 3, ...withRuntime(settings) });
+        const setting = (path: string): unknown => valueAt(parse(dump()), ["plugins", runtime, ...path.split(".")]);
+        const cni = () => ["bin_dir", "bin_dirs", "conf_dir"].map((key) => setting(`cni.${key}`));
+        const usesSystemd = (name: string) => setting(`containerd.runtimes.${name}.options.SystemdCgroup`);
+
+        it("gets the folders of the network add-on on a new host, and does not change once that has joined", () => {
+            for (const found of [ofDebian, toml({ cni: { bin_dir: "/usr/lib/cni", conf_dir: "/srv/cni" } })]) {
+                write("config.toml", found);
+                assert.match(configure(), /adds settings that pods need in \S+\/kubeadm-ha-corrections\.toml$/);
+                assert.deepEqual(cni(), ["", ["/opt/cni/bin", "/usr/lib/cni"], "/etc/cni/net.d"]);
+                const before = dump();
+                assert.equal(configure({}, "true"), "");
+                assert.equal(dump(), before);
+            }
+        });
+
+        it("gets runc's cgroup driver for each runtime of that type, also in conf.d", () => {
+            const runtimes = {
+                crun: { runtime_type: "io.containerd.runc.v2", options: { SystemdCgroup: false } },
+                kata: { runtime_type: "io.containerd.kata.v2" },
+            };
+            write("config.toml", version2);
+            write("conf.d/99-more.toml", toml({ containerd: { runtimes } }));
+            configure();
+            assert.deepEqual(["nvidia", "crun", "kata"].map(usesSystemd), [true, true, undefined]);
+            assert.match(dump(), /BinaryName = '\/usr\/bin\/nvidia-container-runtime'/);
+        });
+
+        it("follows the stack's folder and cgroup driver", () => {
+            write("config.toml", `${version2}[plugins."io.containerd.grpc.v1.cri".cni]\nbin_dir = "/usr/lib/cni"\n`);
+            const runtimes = { runc: { options: { SystemdCgroup: false } } };
+            configure(withRuntime({ cni: { bin_dir: "/srv/cni" }, containerd: { runtimes } }));
+            assert.deepEqual(cni(), ["/srv/cni", ["/opt/cni/bin"], "/etc/cni/net.d"]);
+            assert.equal(usesSystemd("nvidia"), undefined);
+        });
+
+        it("stays as it is on a node", () => {
+            host.write("var/lib/kubeadm-ha/containerd-config-found", "");
+            write("config.toml", ofDebian);
+            configure({}, "true");
+            assert.deepEqual(cni(), ["", ["/usr/lib/cni"], "/etc/cni/net.d"]);
+        });
+
+        it("is refused in an import that would override the correction", () => {
+            write("config.toml", 'version = 3\nimports = ["cni.toml"]\n');
+            write("cni.toml", toml({ cni: { conf_dir: "/srv/cni" } }));
+            assert.match(configure(), /^dies: .* overrides what pods need: cni\.conf_dir = '\/etc\/cni\/net\.d'$/);
+            assert.equal(read("config.toml"), 'version = 3\nimports = ["cni.toml"]\n');
+        });
+
+        // Source: containerd 2.0.0, internal/cri/config/config.go (CniConfig)
+        it("gets bin_dir if containerd has no bin_dirs", () => {
+            write("dump", `[plugins.'${runtime}'.cni]\n  bin_dir = '/usr/lib/cni'\n`);
+            const { stdout } = host.run(
+                ["node/containerd-corrections"],
+                `runtime_corrections ${folder}/dump /dev/null`,
+            );
+            assert.equal(stdout, "cni.bin_dir = '/opt/cni/bin'\n");
+        });
     });
 
     it("accepts the output of 'containerd config default'", () => {

@@ -7,6 +7,7 @@
 readonly lib_containerd_config=1
 . "$STEP_LIB/core/disk.sh"
 . "$STEP_LIB/core/say.sh"
+. "$STEP_LIB/node/containerd-corrections.sh"
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/image-sync.sh"
 . "$STEP_LIB/node/images.sh"
@@ -20,6 +21,8 @@ readonly containerd_config=$containerd_folder/config.toml new_config_dump=$conta
 readonly own_containerd_config=$containerd_folder/kubeadm-ha.toml
 # The config.toml from before kubeadm-ha. It stays in the same folder, because its imports can be relative.
 readonly found_containerd_config=$containerd_folder/config-before-kubeadm-ha.toml
+# What a new host's own settings lacked. It is written once, so that the settings of a node do not change by themselves.
+readonly containerd_corrections=$containerd_folder/kubeadm-ha-corrections.toml
 # Exists on a node whose config.toml is still the one from before kubeadm-ha. Without this marker, version 0.1.0 wrote
 # the whole file.
 readonly found_config_marker=/var/lib/kubeadm-ha/containerd-config-found
@@ -47,7 +50,7 @@ make_containerd_config() {
   umask 022
 }
 
-drop_new_config() { rm -rf {"$found_containerd_config","$own_containerd_config","$containerd_config"}.new "$containerd_check"; }
+drop_new_config() { rm -rf {"$found_containerd_config","$containerd_corrections","$own_containerd_config","$containerd_config"}.new "$containerd_check"; }
 
 # An import that overrides it would be refused, although the node works.
 add_image_sync() {
@@ -80,17 +83,49 @@ wanted_containerd_config() {
 # config.toml gets the newest configuration version that containerd knows, because containerd refuses an import with a
 # newer version than config.toml has.
 make_main_config() {
-  local imports="\"$containerd_folder/conf.d/*.toml\", \"$own_containerd_config\""
+  local imports="\"$containerd_folder/conf.d/*.toml\"" version
+  version=$(newest_config_version)
   if has_found_config; then
     without_disabled_cri "$containerd_config" >"$found_containerd_config.new"
     migrate_found_config
     imports="\"$found_containerd_config\", $imports"
   fi
+  if has_joined || is_member_by_hand; then
+    [ ! -e "$containerd_corrections" ] || imports+=", \"$containerd_corrections\""
+  else
+    make_corrections "$version" "$imports"
+    [ ! -e "$containerd_corrections.new" ] || imports+=", \"$containerd_corrections\""
+  fi
   cat >"$containerd_config.new" <<TOML
 # Written by kubeadm-ha. Later files override earlier ones. Put your own settings into $containerd_folder/conf.d/.
-version = $(newest_config_version)
-imports = [$imports]
+version = $version
+imports = [$imports, "$own_containerd_config"]
 TOML
+}
+
+# make_corrections VERSION IMPORTS: writes the file only if the host needs it.
+make_corrections() {
+  local imports=${2/"$found_containerd_config"/$found_containerd_config.new} needed
+  needed=$(corrections_for "$1" "$imports")
+  [ -n "$needed" ] || return 0
+  cat >"$containerd_corrections.new" <<TOML
+# Written by kubeadm-ha, because pods would not run with the settings that this host had.
+version = 3
+[plugins."io.containerd.cri.v1.runtime"]
+$needed
+TOML
+  needed=$(corrections_for "$1" "$imports, \"$containerd_corrections.new\"")
+  [ -z "$needed" ] || die "a file that containerd's configuration imports overrides what pods need: ${needed//$'\n'/, }" \
+    "set that in the files under 'imports' of $containerd_config and of $containerd_folder/conf.d on this host, then run 'pulumi up' again"
+}
+
+# corrections_for VERSION IMPORTS: check_containerd_config explains a configuration that cannot be read.
+corrections_for() {
+  local folder=$containerd_check
+  install -d -m 0700 "$folder"
+  printf 'version = %s\nimports = [%s]\n' "$1" "$2" >"$folder/host.toml"
+  effective_config "$folder/host.toml" "$folder/host-all.toml" || return 0
+  runtime_corrections "$folder/host-all.toml" "$own_containerd_config.new"
 }
 
 newest_config_version() { containerd config default 2>>"$STEP_LOG" | sed -n 's/^version = //p'; }
@@ -127,16 +162,19 @@ check_containerd_config() {
   refuse_overriding_imports "$folder"
   say_what_is_ignored
   if [ -e "$found_containerd_config.new" ]; then say_what_is_kept "$folder"; fi
+  if [ -e "$containerd_corrections.new" ]; then say "adds settings that pods need in $containerd_corrections"; fi
   rm -rf "$folder"
 }
 
 # Writes the effective configuration of the new files to new_config_dump.
 dump_new_config() {
-  local folder=$containerd_check main=$containerd_config.new
+  local folder=$containerd_check main=$containerd_config.new file
   if [ ! -e "$main" ]; then main=$containerd_config; fi
   install -d -m 0700 "$folder"
   sed "s#$own_containerd_config#&.new#" "$main" >"$folder/main.toml"
-  if [ -e "$found_containerd_config.new" ]; then sed -i "s#$found_containerd_config#&.new#" "$folder/main.toml"; fi
+  for file in "$found_containerd_config" "$containerd_corrections"; do
+    if [ -e "$file.new" ]; then sed -i "s#$file#&.new#" "$folder/main.toml"; fi
+  done
   effective_config "$folder/main.toml" "$new_config_dump"
 }
 
@@ -231,7 +269,7 @@ say_what_is_kept() {
 place_containerd_config() {
   local file
   [ ! -e "$found_containerd_config.new" ] || spare_copy "$found_containerd_config" "$found_containerd_config.new"
-  for file in "$found_containerd_config" "$own_containerd_config" "$containerd_config"; do
+  for file in "$found_containerd_config" "$containerd_corrections" "$own_containerd_config" "$containerd_config"; do
     [ -e "$file.new" ] || continue
     sync --data "$file.new"
     mv -f "$file.new" "$file"
