@@ -120,7 +120,16 @@ apt_install() {
     "if nothing on this host needs $removed, run 'apt-get remove $removed' there, then 'pulumi up' again"
   log_line "reads the package lists again"
   apt_update || log_line "continues with the present package lists"
-  try_apt_install "$@" || die "apt-get could not install $names"
+  try_apt_install "$@" || die "apt-get could not install $names$(reason_of_apt)"
+}
+
+# Prints ": REASON" for the last command in the log. After unmet dependencies, apt's error only blames "held broken packages".
+reason_of_apt() {
+  awk '$2 == "$" { unmet = error = ""; listing = 0 }
+    !/^ / { listing = /unmet dependencies:$/ }
+    listing && /^ / { $1 = $1; unmet = unmet (unmet ? "; " : ": ") $0 }
+    /^E: / && !error { error = substr($0, 2) }
+    END { print substr(unmet ? unmet : error, 1, 500) }' "$STEP_LOG"
 }
 
 try_apt_install() {
@@ -139,8 +148,8 @@ removes_only_replaceable() {
 
 has_lists() { find /var/lib/apt/lists -maxdepth 1 -name '*_Packages*' 2>/dev/null | grep . >/dev/null; }
 
-# removed_by_install PACKAGE-OR-OPTION…: prints the packages that apt-get would remove.
-removed_by_install() { apt-get install --simulate "$@" 2>>"$STEP_LOG" | sed -n 's/^Remv \([^ ]*\).*/\1/p' | paste -sd ' '; }
+# removed_by_install PACKAGE-OR-OPTION…: prints the packages that apt-get would remove; none if it finds no way to install.
+removed_by_install() { apt-get install --simulate "$@" 2>>"$STEP_LOG" | sed -n 's/^Remv \([^ ]*\).*/\1/p' | paste -sd ' ' || true; }
 
 # apt_update OPTION…: waits for the lock of the package lists. apt-get itself waits only for dpkg's lock.
 # shellcheck disable=SC2120
