@@ -2,6 +2,7 @@
 # be reached, shows a certificate of the right CA, accepts the API server's client certificate, is healthy, and lets it
 # read.
 set -euo pipefail
+. "$STEP_LIB/certificates/expiry.sh"
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/etcd/condition.sh"
@@ -47,7 +48,7 @@ read_a_key() {
 # each new connection.
 replace_expired_certificate() {
   local present=/etc/kubernetes/pki/apiserver-etcd-client part
-  [ -e "$present.crt" ] && ! openssl x509 -in "$present.crt" -noout -checkend 0 >/dev/null 2>&1 || return 0
+  [ -e "$present.crt" ] && ! is_unexpired "$present.crt" || return 0
   say "the API server's client certificate for etcd has expired; installs the new one"
   install -m 0600 "$files/client.key" "$present.key.new"
   install -m 0644 "$files/client.crt" "$present.crt.new"

@@ -3,6 +3,7 @@
 # restart for new CAs.
 set -euo pipefail
 . /etc/kubeadm-ha/host.conf
+. "$STEP_LIB/certificates/expiry.sh"
 . "$STEP_LIB/control-plane/traffic.sh"
 . "$STEP_LIB/core/disk.sh"
 . "$STEP_LIB/core/receive.sh"
@@ -28,7 +29,7 @@ readonly expired_marker=/var/lib/kubeadm-ha/expired
 
 # If all members' certificates have expired, no member answers. Each then gets new ones without waiting for etcd, which
 # has a quorum again when enough members have them.
-has_expired() { [ -e "$member_certificate" ] && ! openssl x509 -in "$member_certificate" -noout -checkend 0 >/dev/null; }
+has_expired() { [ -e "$member_certificate" ] && ! is_unexpired "$member_certificate"; }
 
 # Does not restart kubelet, because a new minor version would restart etcd. The new kubelet runs after the host's next
 # start.

@@ -5,6 +5,7 @@
 [[ -v lib_renewal ]] && return
 readonly lib_renewal=1
 . "$STEP_LIB/certificates/ca-rotation.sh"
+. "$STEP_LIB/certificates/expiry.sh"
 . "$STEP_LIB/certificates/external-ca.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/node/backup-files.sh"
@@ -32,6 +33,7 @@ certificate_ends() {
 # end_of FILE CERTIFICATE: prints when it expires. An unreadable certificate is an error, and not an expired one.
 end_of() {
   local end
+  require_openssl
   # Otherwise openssl spends most of its time on reading the system's CAs.
   end=$(SSL_CERT_FILE=/dev/null openssl x509 -noout -enddate <<<"$2" 2>>"$STEP_LOG") || die "the certificate in $1 cannot be read on this host" \
     "copy a CA's file from another master. Remove any other file, with its key, and run 'kubeadm init phase certs all --config $kubeadm_configuration' and 'kubeadm init phase kubeconfig all --config $kubeadm_configuration' on this host. Then run 'pulumi up' again"

@@ -3,6 +3,7 @@
 
 [[ -v lib_kubelet ]] && return
 readonly lib_kubelet=1
+. "$STEP_LIB/certificates/expiry.sh"
 . "$STEP_LIB/certificates/external-ca.sh"
 . "$STEP_LIB/core/edits.sh"
 . "$STEP_LIB/core/rollback.sh"
@@ -78,7 +79,7 @@ node_ready() {
   [ "$(kube --request-timeout=5s get node "$NODE_NAME" --output 'jsonpath={.status.conditions[?(@.type=="Ready")].status}' 2>>"$STEP_LOG")" = True ]
 }
 
-kubelet_certificate_valid() { openssl x509 -in "$kubelet_certificate" -noout -checkend 0 >/dev/null 2>&1; }
+kubelet_certificate_valid() { is_unexpired "$kubelet_certificate"; }
 
 # Repairs an expired certificate. kubelet renews it only while it runs, so it expires if the host is off for too long.
 mend_kubelet_certificate() {
@@ -104,7 +105,7 @@ install_kubelet_certificate() {
   local current=${2:-$kubelet_certificate} file
   file=${current%-current.pem}-$(date +%Y-%m-%d-%H-%M-%S).pem
   (umask 077 && printf '%s\n' "$1" >"$file")
-  openssl x509 -in "$file" -noout -checkend 0 >/dev/null 2>&1 || die "the new certificate for kubelet is missing or has expired"
+  is_unexpired "$file" || die "the new certificate for kubelet is missing or has expired"
   sync --data "$file"
   ln -sfT "$file" "$current"
 }
