@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # Makes crictl, ctr and kubectl those of this node, with its containerd and without the settings of the host or the login. k3s
 # puts links of these names into /usr/local/bin, where they hide the programs of packages. So do copies that a user has downloaded.
+# Also keeps the login's settings from curl.
 
 [[ -v lib_own_tools ]] && return
 readonly lib_own_tools=1
@@ -16,6 +17,8 @@ use_own_tools() {
   export OWN_TOOLS=$1 PATH=$1:$PATH
   # By default, crictl gives a busy containerd only 2 s. On a full disk, the host's file has to do.
   if { mkdir -p "$1" && echo 'timeout: 30' >"$1/crictl.yaml"; } 2>/dev/null; then export CRI_CONFIG_FILE=$1/crictl.yaml; fi
+  # curl reads only the first .curlrc that it finds. Source: curl(1), --config
+  if touch "$1/.curlrc" 2>/dev/null; then export CURL_HOME=$1; fi
   link_own_tools
 }
 

@@ -84,6 +84,15 @@ describe("the programs that a step runs", () => {
         ]);
     });
 
+    it("do not read the login's .curlrc", () => {
+        host.write("root/.curlrc", 'write-out = "of-the-login"\n');
+        host.write("file", "content");
+        const home = join(host.path, "root");
+        for (const env of [{ HOME: home }, { CURL_HOME: home }]) {
+            assert.deepEqual(step(`curl --silent file://${host.path}/file`, env), ["content"]);
+        }
+    });
+
     it("also stop the API server at a shutdown", () => {
         installK3s();
         install("usr/bin", "crictl", "kubelet");
