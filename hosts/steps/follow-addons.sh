@@ -10,6 +10,7 @@ set -euo pipefail
 . "$STEP_LIB/control-plane/paused-nodes.sh"
 . "$STEP_LIB/control-plane/way-back.sh"
 . "$STEP_LIB/core/comparison.sh"
+. "$STEP_LIB/core/disk.sh"
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/node/annotations.sh"
@@ -100,7 +101,7 @@ finish() {
 
 trap finish EXIT
 receive_files
-install -D -m 0600 /etc/kubernetes/admin.conf "$admin_kubeconfig"
+copy_with_folders 0600 /etc/kubernetes/admin.conf "$admin_kubeconfig"
 wait_for_api_server "$(step_kubeconfig)"
 if is_ca_external; then stand_in_for_super_admin; fi
 if is_rolled_back && ! another_master_is_older; then require_begun_rollback; fi

@@ -2,6 +2,7 @@
 # second call restarts the add-on's pods, and takes the change back if they do not survive it.
 set -euo pipefail
 . "$STEP_LIB/control-plane/addon-change.sh"
+. "$STEP_LIB/core/disk.sh"
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/node/kubectl.sh"
@@ -9,7 +10,7 @@ set -euo pipefail
 
 trap remove_identity EXIT
 receive_files
-install -D -m 0600 /etc/kubernetes/admin.conf "$admin_kubeconfig"
+copy_with_folders 0600 /etc/kubernetes/admin.conf "$admin_kubeconfig"
 wait_for_api_server "$(step_kubeconfig)"
 if [ "$1" = begin ]; then
   mapfile -t objects </run/kubeadm-ha/network-objects

@@ -6,6 +6,7 @@
 [[ -v lib_external_ca ]] && return
 readonly lib_external_ca=1
 . "$STEP_LIB/certificates/sans.sh"
+. "$STEP_LIB/core/disk.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/node/identity.sh"
@@ -30,7 +31,7 @@ given_changes() {
 take_up() {
   local file
   for file in "$@"; do
-    install -D -m "$(stat -c %a "$given/$file")" "$given/$file" "/$file.new"
+    copy_with_folders "$(stat -c %a "$given/$file")" "$given/$file" "/$file.new"
     mv -f "/$file.new" "/$file"
   done
 }

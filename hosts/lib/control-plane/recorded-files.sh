@@ -4,6 +4,7 @@
 [[ -v lib_recorded_files ]] && return
 readonly lib_recorded_files=1
 . "$STEP_LIB/control-plane/replace.sh"
+. "$STEP_LIB/core/disk.sh"
 . "$STEP_LIB/core/recorded-settings.sh"
 
 # Other programs' static pods are not among them.
@@ -15,6 +16,6 @@ copy_repaired_files() {
   copy_present_files "$1"
   for setting in "${@:2}"; do
     require_record "$setting"
-    if is_replaceable "$setting"; then install -D -m 0600 "$recorded_files$setting" "$(copy_in "$1" "$setting")"; fi
+    if is_replaceable "$setting"; then copy_with_folders 0600 "$recorded_files$setting" "$(copy_in "$1" "$setting")"; fi
   done
 }

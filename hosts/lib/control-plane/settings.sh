@@ -18,6 +18,7 @@ readonly lib_settings=1
 . "$STEP_LIB/control-plane/present-configuration.sh"
 . "$STEP_LIB/control-plane/replace.sh"
 . "$STEP_LIB/control-plane/restart.sh"
+. "$STEP_LIB/core/disk.sh"
 . "$STEP_LIB/core/edits.sh"
 . "$STEP_LIB/core/rollback.sh"
 . "$STEP_LIB/core/say.sh"
@@ -83,7 +84,7 @@ reconcile_edits() {
       forget_edit "$file"
     elif ! has_new_settings; then
       say "leaves $file as it is, which was edited by hand"
-      if [ -e "$file" ]; then install -D -m 0600 "$file" "$wanted"; else rm -f "$wanted"; fi
+      if [ -e "$file" ]; then copy_with_folders 0600 "$file" "$wanted"; else rm -f "$wanted"; fi
     fi
   done < <(replaceable_files)
 }

@@ -26,8 +26,12 @@ put_marker() {
   sync --data "$(dirname "$1")"
 }
 
+# copy_with_folders MODE FILE COPY: also creates the folders of COPY. With its option for that, the install of uutils 0.8.0 replaces a
+# linked folder by an empty one. Source: https://github.com/uutils/coreutils/issues/11469
+copy_with_folders() { (umask 022 && mkdir -p "$(dirname "$3")") && install -m "$1" "$2" "$3"; }
+
 # keep_copy FILE COPY: saves a copy that survives a power loss. Only root can read it.
-keep_copy() { install -D -m 0600 "$1" "$2.tmp" && put_marker "$2"; }
+keep_copy() { copy_with_folders 0600 "$1" "$2.tmp" && put_marker "$2"; }
 
 # spare_copy COPY NEW: is called before NEW takes the name of a safety copy. An earlier one stays, as COPY.DIGEST.
 spare_copy() { [ ! -e "$1" ] || cmp -s "$1" "$2" || ln -f "$1" "$1.$(sha256sum <"$1" | cut -c 1-8)"; }

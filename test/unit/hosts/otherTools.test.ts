@@ -27,6 +27,25 @@ describe("the sync of uutils", () => {
     });
 });
 
+// Source: https://github.com/uutils/coreutils/issues/11469
+describe("the install of uutils", () => {
+    it("never gets -D, with which it would replace a linked folder by an empty one", () => {
+        const withOption = allScripts().filter((name) =>
+            /\binstall( [^|&;\n]*)? -[a-zA-Z]*D/.test(readFileSync(join(projectFolder, "hosts", name), "utf8")),
+        );
+        assert.deepEqual(withOption, []);
+    });
+
+    it("is not needed for the folders of a copy, which get the usual mode", () => {
+        const host = new HostFolder(undefined, ["lib/core/disk.sh"]);
+        host.write("data/file", "");
+        const script = "ln -s data link; umask 077; keep_copy data/file link/new/copy; stat -c %a data/new{,/copy}";
+        const { stdout } = host.run(["core/disk"], script);
+        host.remove();
+        assert.equal(stdout, "755\n600\n");
+    });
+});
+
 describe("STEP_TOOLS", () => {
     it("replaces nothing by default, and awk by the one that it names", () => {
         assert.deepEqual([...chosenTools("")], []);
