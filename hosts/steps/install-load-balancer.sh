@@ -16,15 +16,27 @@ set -euo pipefail
 . "$STEP_LIB/system/selinux.sh"
 
 readonly host_conf=/etc/kubeadm-ha/load-balancer.conf
+# Exists from before the installation of nginx until the distribution's service is disabled.
+readonly no_web_server=/etc/systemd/system/nginx.service.d/kubeadm-ha.conf
 
 has_stream_module() { command -v nginx >/dev/null && find -L /etc/nginx/modules-enabled -name '*stream.conf' -type f 2>/dev/null | grep . >/dev/null; }
 
+# The package would start a web server on port 80 that is not needed, and fails if that cannot start, as without IPv6.
 install_nginx() {
-  local had_nginx=no
-  command -v nginx >/dev/null && had_nginx=yes
+  command -v nginx >/dev/null || keep_web_server_off
   install_service_packages "${nginx_packages[@]}"
-  # The package starts a web server on port 80 that is not needed.
-  if [ "$had_nginx" != yes ]; then run systemctl disable --now nginx; fi
+  [ -e "$no_web_server" ] || return 0
+  run systemctl disable --now nginx
+  rm "$no_web_server"
+  rmdir --ignore-fail-on-non-empty "$(dirname "$no_web_server")"
+}
+
+# systemd skips the start without an error. Unlike a mask, this cannot be taken for the user's after an interruption.
+# Source: systemd.unit(5), Conditions and Asserts
+keep_web_server_off() {
+  mkdir -p "$(dirname "$no_web_server")"
+  printf '[Unit]\nConditionPathExists=!%s\n' "$no_web_server" >"$no_web_server"
+  run systemctl daemon-reload
 }
 
 # On Ubuntu, needrestart restarts services after a library upgrade. That would close all connections.
@@ -59,7 +71,7 @@ refuse_red "$(check_forwarded_ports)"
 follow_selinux
 follow_firewall load-balancer
 enable_stream_module
-has_stream_module || install_nginx
+{ has_stream_module && [ ! -e "$no_web_server" ]; } || install_nginx
 command -v curl >/dev/null || install_service_packages curl
 
 write_nginx_unit kubeadm-ha-load-balancer "Kubernetes API servers" nginx.sh write_running_conf "$running_conf"
