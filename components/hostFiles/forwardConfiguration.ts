@@ -19,7 +19,7 @@ export function forwardFiles(settings: NginxSettings, plan: ClusterPlan): Delive
 
 /**
  * With `max_fails`, nginx would refuse connections after each node has failed once, as they all do while a Service still has the
- * pod of a dead node.
+ * pod of a dead node. Without `proxy_half_close`, a client that closes its sending side would get no answer.
  */
 function portConfiguration(
     entry: ForwardConfig,
@@ -47,5 +47,6 @@ ${servers.join("")}    }
         proxy_next_upstream_timeout ${5 * connectTimeoutSeconds}s;
         proxy_timeout ${idleTimeoutHours}h;
         proxy_socket_keepalive on;
+        proxy_half_close on;
     }`;
 }

@@ -231,6 +231,20 @@ describe("application ports, with a real nginx", () => {
         await eventually(request, "w5");
     });
 
+    it("pass the answer to a client that has closed its sending side", async () => {
+        const late = createServer({ allowHalfOpen: true }, (socket) => {
+            socket.on("error", () => {}).resume();
+            socket.on("end", () => setTimeout(() => socket.end("answer\n"), 100));
+        });
+        await once(late.listen(nodePort + 1, addressOf("w5")), "listening");
+        try {
+            await up(["w5"], [{ port, nodePort: nodePort + 1 }]);
+            await eventually(() => linesOf(connect(port, "127.0.0.1").end("request")), "answer");
+        } finally {
+            late.close();
+        }
+    });
+
     it("are closed without the setting, and have never reloaded the nginx of the API", async () => {
         await up(["w5"], []);
         await eventually(request, "failed");

@@ -54,7 +54,8 @@ reads_whole_file() {
 nginx_process() { systemctl show --property MainPID --value "${nginx_service:-kubeadm-ha-load-balancer}"; }
 
 # fit_to_host FILE COPY: copies the file without the lines that would keep nginx from starting on this host now:
-# backends whose names do not resolve, and IPv6 if it is off in the kernel. Fails if nginx does not accept the rest.
+# backends whose names do not resolve, IPv6 if it is off in the kernel, and proxy_half_close before nginx 1.21.4. Fails
+# if nginx does not accept the rest.
 fit_to_host() {
   local words name
   cp "$1" "$2"
@@ -65,6 +66,8 @@ fit_to_host() {
       sed -i "/^ *server ${name//./\\.} /d" "$2"
     elif [[ $words == *'Address family not supported'* ]] && grep -q '^ *listen \[::\]' "$2"; then
       sed -i '/^ *listen \[::\]/d' "$2"
+    elif [[ $words == *'unknown directive "proxy_half_close"'* ]] && grep -q '^ *proxy_half_close ' "$2"; then
+      sed -i '/^ *proxy_half_close /d' "$2"
     else
       echo "$words"
       return 1

@@ -114,6 +114,16 @@ describe("load balancer before masters have joined", () => {
         assert.match(run(`${functions}\nADOPTED=yes refuse_too_few_masters`), /cannot all be replaced in one run/);
     });
 
+    // Source: the message of nginx 1.21.3 for a directive that it lacks
+    it("leaves out proxy_half_close only for an nginx that does not know it", () => {
+        const fitted = () => run('. "$STEP_LIB/load-balancer/nginx.sh"\nfit_to_host given fitted && cat fitted');
+        host.write("given", "proxy_pass port-80;\n    proxy_half_close on;\n");
+        assert.match(fitted(), /proxy_half_close on;/);
+        const message = 'nginx: [emerg] unknown directive "proxy_half_close" in fitted:2';
+        host.write("bin/nginx", `#!/bin/bash\n! grep -q half_close "$4" || { echo '${message}' >&2; exit 1; }\n`);
+        assert.equal(fitted(), "proxy_pass port-80;");
+    });
+
     function nginxFile(names: string[]): string {
         const settings = { port: 6443, connectTimeoutSeconds: 2, idleTimeoutHours: 24 };
         return nginxConfiguration(
