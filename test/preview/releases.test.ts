@@ -23,6 +23,9 @@ const stepsOnWorker: Record<string, string[]> = {
     "0.6.0": ["maintain", "prepare"],
 };
 
+/** Their states have no encryption. The first run adds the key, and the second one uses it. */
+const unencrypted = ["0.1.0", "0.2.0"];
+
 for (const version of releases) {
     describe(`first 'pulumi up' after an update from version ${version}`, function () {
         this.timeout(300_000);
@@ -67,6 +70,9 @@ for (const version of releases) {
 
         it("neither joins nor removes a worker, and plans no further changes", () => {
             cluster.stack.upOrThrow();
+            if (unencrypted.includes(version)) {
+                cluster.stack.upOrThrow();
+            }
             assert.deepEqual(cluster.hosts.stepsOn("127.0.0.21").sort(), stepsOnWorker[version]);
             assert.deepEqual(cluster.stack.plan(), []);
         });
@@ -96,8 +102,8 @@ describe("first 'pulumi up' with --target after an update from version 0.4.0", f
     });
 });
 
-for (const version of ["0.1.0", "0.2.0"]) {
-    describe(`a state of version ${version} with runner: command`, function () {
+for (const version of unencrypted) {
+    describe(`a state of version ${version} with runner: plugin`, function () {
         this.timeout(300_000);
 
         let cluster: StandInCluster;
@@ -105,8 +111,9 @@ for (const version of ["0.1.0", "0.2.0"]) {
 
         it("is updated, and no host joins or leaves", async () => {
             cluster = await stackOfRelease(version);
-            cluster.configure(cluster.config({ runner: "command" }));
+            cluster.configure(cluster.config({ runner: "plugin" }));
             assert.match(cluster.stack.upOrThrow().output, /No host joins or leaves/);
+            cluster.stack.upOrThrow();
             const steps = [10, 11, 12, 13, 21].flatMap((number) => cluster.hosts.stepsOn(`127.0.0.${number}`));
             assert.ok(steps.includes("prepare"));
             assert.doesNotMatch(steps.join(), /found|join|leave|reset|remove/);
