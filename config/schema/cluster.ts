@@ -209,7 +209,7 @@ export const clusterConfig = z.strictObject({
     containerd: containerd
         .prefault({})
         .describe(
-            "Settings of containerd, as in its config.toml (version 3). They override the host's settings; a host keeps all others.",
+            "Settings of containerd, as in its config.toml (version 3). They override the host's settings.",
         ),
     kubeadm: kubeadm.prefault({}).describe("kubeadm configuration, passed to kubeadm."),
 });
