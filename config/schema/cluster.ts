@@ -208,9 +208,7 @@ export const clusterConfig = z.strictObject({
         ),
     containerd: containerd
         .prefault({})
-        .describe(
-            "Settings of containerd, as in its config.toml (version 3). They override the host's settings.",
-        ),
+        .describe("Settings of containerd, as in its config.toml (version 3). They override the host's settings."),
     kubeadm: kubeadm.prefault({}).describe("kubeadm configuration, passed to kubeadm."),
 });
 
