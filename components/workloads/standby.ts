@@ -15,6 +15,7 @@ export class Standby {
     private readonly warned = new Set<string>();
     /** The load balancers whose last command has failed. */
     private readonly silent = new Set<string>();
+    private latest?: HostCommand;
     private retry?: Promise<void>;
     private lastChange: Promise<void> = Promise.resolve();
 
@@ -24,6 +25,7 @@ export class Standby {
         private readonly access: Pick<SshAccess, "login">,
         private readonly commandOf: (script: string) => Promise<HostCommand>,
         private readonly cluster?: pulumi.Resource,
+        private readonly run: typeof runOnHosts = runOnHosts,
     ) {
         this.backEnds = forwardedNodes(plan);
     }
@@ -61,27 +63,39 @@ export class Standby {
 
     /** A load balancer that is off must not stop or delay an upgrade, so it is tried in the background. It starts with an empty list. */
     private async send(): Promise<void> {
-        const answering = this.plan.loadBalancers.map(({ name }) => name).filter((name) => !this.silent.has(name));
-        const silent = [...this.silent];
         const command = await this.commandOf(["standby", ...this.nodes].join(" "));
-        if (silent.length > 0) {
-            this.retry ??= this.sendTo(silent, command, {}).finally(() => {
+        this.latest = command;
+        const answering = this.plan.loadBalancers.map(({ name }) => name).filter((name) => !this.silent.has(name));
+        if (this.silent.size > 0) {
+            this.retry ??= this.catchUp([...this.silent], command).finally(() => {
                 this.retry = undefined;
             });
         }
         await this.sendTo(answering, command, { say: (words) => void pulumi.log.debug(words) });
     }
 
-    private async sendTo(names: string[], command: HostCommand, options: RunOptions): Promise<void> {
+    /** The list may change during an attempt. */
+    private async catchUp(names: string[], command: HostCommand): Promise<void> {
+        const told = await this.sendTo(names, command, {});
+        if (told.length > 0 && this.latest && this.latest !== command) {
+            return this.catchUp(told, this.latest);
+        }
+        for (const name of told) {
+            this.silent.delete(name);
+        }
+    }
+
+    /** Returns those that were told. */
+    private async sendTo(names: string[], command: HostCommand, options: RunOptions): Promise<string[]> {
         const commands = names.map((name) => ({ ...this.access.login(name), ...command }));
-        for (const [index, outcome] of (await runOnHosts(commands, options)).entries()) {
+        const outcomes = await this.run(commands, options);
+        for (const [index, outcome] of outcomes.entries()) {
             if ("failed" in outcome) {
                 this.silent.add(names[index]);
                 this.warnOnce(names[index], outcome.failed);
-            } else {
-                this.silent.delete(names[index]);
             }
         }
+        return names.filter((_, index) => !("failed" in outcomes[index]));
     }
 
     private warnOnce(name: string, reason: string): void {

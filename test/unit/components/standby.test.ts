@@ -107,6 +107,26 @@ describe("the standby of nodes in a rollout", () => {
         assert.equal(warnings.length, 1);
     });
 
+    it("gives a load balancer that comes back the list that has changed meanwhile", async () => {
+        const answers: ((outcomes: object[]) => void)[] = [];
+        const run = async (commands) => {
+            events.push(...commands.map(({ command }) => command));
+            if (commands.length === 0 || events.length === 1) {
+                return commands.map(() => ({ failed: "off" }));
+            }
+            return new Promise((resolve) => answers.push(resolve));
+        };
+        const plan = planCluster(smallCluster({ forward: [{ port: 80, nodePort: 30080 }] }));
+        const commandOf = async (command: string) => ({ command, stdin: "" });
+        const standby = new Standby(plan, { login: () => ({}) } as never, commandOf, undefined, run);
+        await standby.add("w1");
+        await standby.remove("w1");
+        await standby.add("w1");
+        answers[0]([{ stdout: "" }]);
+        await setImmediate();
+        assert.deepEqual(events, ["standby w1", "standby", "standby w1"]);
+    });
+
     it("asks no load balancer without the setting", async () => {
         const standby = standbyOf([]);
         await upgrade(standby, ["w1"]);
