@@ -43,7 +43,9 @@ export const refusals: Record<string, Refusal> = {
     },
     "a new cluster of a version that cannot encrypt Secrets": {
         prepare(file, { stack }) {
-            fs.writeFileSync(stateFile(stack), JSON.stringify({ version: 3, checkpoint: {} }));
+            const state = JSON.parse(fs.readFileSync(stateFile(stack), "utf8"));
+            state.checkpoint.latest.resources = [];
+            fs.writeFileSync(stateFile(stack), JSON.stringify(state));
             file.kubernetesVersion = "1.33.4";
         },
         says: /encryption: false/,
