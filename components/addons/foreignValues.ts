@@ -35,6 +35,9 @@ function otherApiServer({ endpoint, masters, kubeadm }: ClusterPlan, { k8sServic
 function serviceMonitors(values: Tree, path: string[]): Mistake[] {
     const words =
         "needs the CRD ServiceMonitor, but the network is installed before all add-ons; set it after the run that installs Prometheus' operator";
+    if (values.enabled === false) {
+        return [];
+    }
     if (path.at(-1) === "serviceMonitor") {
         return values.enabled === true ? [{ path: sayPath(root, [...path, "enabled"]), words }] : [];
     }

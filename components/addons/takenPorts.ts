@@ -4,6 +4,7 @@ import { forwardedPorts } from "../../config/forwarding";
 import { taintsOf } from "../../config/pools";
 import type { NodeConfig } from "../../config/schema/cluster";
 import { isKnownAs } from "../../config/schema/nodeAddress";
+import { isNodePort, nodePortRange } from "../../config/schema/nodePorts";
 import type { Taint } from "../../config/schema/pool";
 import type { Mistake } from "../../config/validation/configError";
 import { valueAt } from "../../config/validation/settingPath";
@@ -22,15 +23,32 @@ interface SharedNode {
  * and a `hostPort` would take nginx's connections.
  */
 export function takenPorts(plan: ClusterPlan, manifests: Map<string, LoadedManifest>): Mistake[] {
-    const nodes = [
-        ...plan.masters.flatMap((master) => sharedNode(plan, master, "master")),
-        ...plan.workers.flatMap((worker) => sharedNode(plan, worker, "worker")),
-    ];
+    const nodes = sharedNodes(plan);
     return plan.addons.flatMap(({ name }, index) =>
         (manifests.get(name)?.objects ?? []).flatMap((object) =>
             conflictsOf(object, nodes).map((words) => ({ path: `cluster.addons[${index}].manifest`, words })),
         ),
     );
+}
+
+/**
+ * Finds new ports of `forward` that any Service could get as its NodePort, and so take from nginx.
+ * @param former those of the last run, which clients already use
+ */
+export function portsOfServices(plan: ClusterPlan, former: { port: number }[] = []): Mistake[] {
+    const [node] = sharedNodes(plan);
+    return (plan.forward ?? []).flatMap(({ port }, index) => {
+        const isNew = !former.some((one) => Number(one.port) === port);
+        const words = `${port} is in the NodePort range, ${nodePortRange(plan)}, so a Service could take it from the load balancer on ${node?.name}; set a different port, or narrow service-node-port-range`;
+        return node && isNew && isNodePort(port, plan) ? [{ path: `cluster.forward[${index}].port`, words }] : [];
+    });
+}
+
+function sharedNodes(plan: ClusterPlan): SharedNode[] {
+    return [
+        ...plan.masters.flatMap((master) => sharedNode(plan, master, "master")),
+        ...plan.workers.flatMap((worker) => sharedNode(plan, worker, "worker")),
+    ];
 }
 
 function sharedNode(plan: ClusterPlan, node: NodeConfig, role: "master" | "worker"): SharedNode[] {

@@ -122,7 +122,7 @@ function clusterProblems(status: ClusterStatus, now: number): Finding[] {
 /** The finding that explains the others. */
 function outage(status: ClusterStatus): Finding[] {
     if (lacksMasters(status)) {
-        const advice = `switch the masters on, or check the network to them; if they are lost, ${mastersRecovery(status)}`;
+        const advice = `check this machine's network and VPN, or switch the masters on; if they are lost, ${mastersRecovery(status)}`;
         return [red("no master of the cluster answers", advice)];
     }
     if (lacksQuorum(status)) {

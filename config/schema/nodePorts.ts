@@ -13,3 +13,8 @@ export function nodePortRange({ kubeadm }: Pick<CompleteClusterConfig, "kubeadm"
     const last = sign === "+" ? Number(first) + Number(second) : Number(second ?? first);
     return last === Number(first) ? `${last}` : `${Number(first)}-${last}`;
 }
+
+export function isNodePort(port: number, config: Pick<CompleteClusterConfig, "kubeadm">): boolean {
+    const [first, last = first] = nodePortRange(config).split("-").map(Number);
+    return port >= first && port <= last;
+}

@@ -1,7 +1,7 @@
 import type { CompleteClusterConfig } from "../schema/cluster";
 import { bindPortOf } from "../schema/formats";
 import { isKnownAs } from "../schema/nodeAddress";
-import { nodePortRange } from "../schema/nodePorts";
+import { isNodePort, nodePortRange } from "../schema/nodePorts";
 import type { Mistake } from "./configError";
 import { shared } from "./hosts";
 import { placedHosts, placedLoadBalancers } from "./nodePaths";
@@ -39,7 +39,7 @@ export function forwardMistakes(config: CompleteClusterConfig): Mistake[] {
                 words: `${port} is ${user}; set a different port`,
                 comparedWith: ofLoadBalancers,
             },
-            !isInRange(nodePort, range) && {
+            !isNodePort(nodePort, config) && {
                 path: `${path}.nodePort`,
                 words: `${nodePort} is outside the NodePort range, ${range}; set the nodePort of your Service, and not its port`,
                 comparedWith: ["cluster.kubeadm.clusterConfiguration.apiServer.extraArgs"],
@@ -60,11 +60,6 @@ export function forwardMistakes(config: CompleteClusterConfig): Mistake[] {
     return [...shared(ports, "a port can be forwarded to only one nodePort"), ...ofEntries];
 }
 
-function isInRange(port: number, range: string): boolean {
-    const [first, last = first] = range.split("-").map(Number);
-    return port >= first && port <= last;
-}
-
 /** What else needs a port on the hosts of the load balancers. */
 function userOfPort(config: CompleteClusterConfig, port: number): string | undefined {
     const balancers = placedLoadBalancers(config).map(({ balancer }) => balancer);
@@ -80,12 +75,9 @@ function userOfPort(config: CompleteClusterConfig, port: number): string | undef
 
 function userOnNode(config: CompleteClusterConfig, port: number): string | undefined {
     const { cni } = config.network;
-    if ([bindPortOf(config), ...portsOfNodes].includes(port)) {
+    if ([bindPortOf(config), ...portsOfNodes, ...(config.forward ?? []).map((one) => one.nodePort)].includes(port)) {
         return "used by Kubernetes on the host of a load balancer";
     }
-    if (typeof cni === "string" && portsOfAddons[cni]?.includes(port)) {
-        return `used by ${cni} on the host of a load balancer`;
-    }
-    const range = nodePortRange(config);
-    return isInRange(port, range) ? `in the NodePort range, ${range}, and a load balancer runs on a node` : undefined;
+    const isOfAddon = typeof cni === "string" && portsOfAddons[cni]?.includes(port);
+    return isOfAddon ? `used by ${cni} on the host of a load balancer` : undefined;
 }

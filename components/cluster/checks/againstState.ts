@@ -6,7 +6,7 @@ import { foreignValues } from "../../addons/foreignValues";
 import { checkNetworkChange } from "../../addons/networkChange";
 import { checkPodRanges } from "../../addons/podRanges";
 import { checkServiceProxy } from "../../addons/serviceProxy";
-import { takenPorts } from "../../addons/takenPorts";
+import { portsOfServices, takenPorts } from "../../addons/takenPorts";
 import type { ClusterInputs } from "../clusterInputs";
 import { withoutStandIns } from "../lateAddresses";
 import type { PreviousCluster } from "../previousCluster";
@@ -94,6 +94,7 @@ function compare(
         ...garbled,
         ...(isNew && unknown.length === 0 ? foreignValues(plan) : []),
         ...(recovery?.isPending ? [] : takenPorts(plan, manifests)),
+        ...(recovery ? [] : portsOfServices(plan, previous.applied?.config.forward)),
     ];
     if (mistakes.length > 0) {
         throw new ConfigError(mistakes, name);

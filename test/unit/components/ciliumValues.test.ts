@@ -30,6 +30,7 @@ describe("Cilium's values in a new cluster", () => {
         assert.match(mistakes({ prometheus: monitor }), /cniValues\.prometheus\.serviceMonitor\.enabled: needs/);
         assert.match(mistakes({ hubble: { relay: { prometheus: monitor } } }), /hubble\.relay\.prometheus/);
         assert.equal(mistakes({ prometheus: { enabled: true, serviceMonitor: { enabled: false } } }), "");
+        assert.equal(mistakes({ hubble: { relay: { enabled: false, prometheus: monitor } } }), "");
     });
 
     it("must route the pod network natively, if any", () => {

@@ -1,6 +1,6 @@
 import { strict as assert } from "node:assert";
 import { addonManifests } from "../../../components/addons/loadManifest";
-import { takenPorts } from "../../../components/addons/takenPorts";
+import { portsOfServices, takenPorts } from "../../../components/addons/takenPorts";
 import { planCluster } from "../../../config/clusterPlan";
 import type { ClusterConfig } from "../../../config/schema/cluster";
 import { pairCluster, smallCluster } from "../../support/configs/examples";
@@ -24,9 +24,17 @@ describe("the ports of load balancers on nodes", () => {
             .join();
     };
 
-    it("are not those of Services, or of the network add-on", () => {
+    it("are outside the NodePort range, unless the cluster has them already", () => {
+        const inRange = [{ port: 32000, nodePort: 30443 }];
+        const plan = planCluster(onMasters({ forward: inRange }));
+        assert.match(portsOfServices(plan, forward)[0].words, /32000 is in the NodePort range/);
+        assert.deepEqual(portsOfServices(plan, inRange), []);
+        assert.deepEqual(portsOfServices(planCluster(onMasters({ forward }))), []);
+        assert.deepEqual(portsOfServices(planCluster(pairCluster({ forward: inRange }))), []);
+    });
+
+    it("are not those of the network add-on", () => {
         for (const [cni, port, user] of [
-            ["flannel", 32000, "in the NodePort range"],
             ["cilium", 4240, "used by cilium"],
             ["calico", 9099, "used by calico"],
         ] as const) {
