@@ -1,3 +1,4 @@
+import { AsyncResource } from "node:async_hooks";
 import * as pulumi from "@pulumi/pulumi";
 import type { KubernetesObject } from "../../config/files/readManifest";
 import { resolved } from "../pulumi/resolved";
@@ -33,7 +34,9 @@ export class UpgradeGuard {
                 await pulumi.log.warn(warning, addon);
             }
         };
-        return { beforeUpdate: [async (args) => this.before(await inputsOf(args))], afterUpdate: [after] };
+        const before = async (args: pulumi.ResourceHookArgs): Promise<void> => this.before(await inputsOf(args));
+        // In a plugin or an inline program, the SDK finds its engine through the async context, which a hook does not inherit.
+        return { beforeUpdate: [AsyncResource.bind(before)], afterUpdate: [AsyncResource.bind(after)] };
     }
 
     /** @throws RunError if the upgrade would delete data, or if no master answers */
