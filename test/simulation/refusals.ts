@@ -44,7 +44,10 @@ export const refusals: Record<string, Refusal> = {
     "a new cluster of a version that cannot encrypt Secrets": {
         prepare(file, { stack }) {
             const state = JSON.parse(fs.readFileSync(stateFile(stack), "utf8"));
-            state.checkpoint.latest.resources = [];
+            const { latest } = state.checkpoint;
+            // The machines stay, because creating them again would wipe them.
+            latest.resources = latest.resources.filter(({ urn }) => !/:index:(Kubeadm)?Cluster\b/.test(urn));
+            latest.resources.find(({ type }) => type === "pulumi:pulumi:Stack").outputs = {};
             fs.writeFileSync(stateFile(stack), JSON.stringify(state));
             file.kubernetesVersion = "1.33.4";
         },
