@@ -110,7 +110,7 @@ describe("planned changes", function () {
             const urn = /urn:[^"]*::plan-w1-host/.exec(cluster.stack.export())?.[0] as string;
             const options = ["--target", urn, "--target-dependents", "--preview-only"];
             const { output } = cluster.stack.pulumi(["destroy", ...options, "--non-interactive", "--color", "never"]);
-            const deleted = [...output.matchAll(/^ +- +\S+:\S+ (\S+) delete/gm)].map(([, name]) => name);
+            const deleted = [...output.matchAll(/ - +\S+:\S+ (\S+) delete/g)].map(([, name]) => name);
             assert.deepEqual(
                 [...new Set(deleted)].sort(),
                 [
