@@ -87,9 +87,8 @@ export const scenarios: Record<string, string> = {
         "A Deployment that starts slowly and has no disruption budget, in an upgrade, a round of reboots and the replacement of both workers. A network agent that does not return, and a webhook that refuses it",
     threeMachines:
         "[Three masters serve an application](serve-an-application.md) through Traefik and a virtual IP address: an upgrade, a round of reboots, a worker that joins and leaves, and a power cut on each machine",
-    repair: "Deleted Nodes, changed files, a damaged etcd member, a new address, and runs that are taken back: each ends green by following what `status` and the errors print",
-    editsByHand:
-        "etcd's folder is moved and a key is added by hand on the only master. An update from 0.4.0, a pause, new settings and `repair` lose neither",
+    repair: "Deleted Nodes, changed files, a damaged etcd member, a new address, and runs that are taken back",
+    editsByHand: "etcd's folder is moved and a key is added by hand on the only master. Later runs lose neither",
     paused: "An upgrade with a new setting passes a worker that is off and a paused pool, and both catch up under an application",
     rollBack:
         "Three masters and two workers go from 1.36 to 1.37, back with a killed engine, and forward again, under an application. A master joins in between. One master goes back a patch release, which is the same code with a lower number",
@@ -106,8 +105,7 @@ export const scenarios: Record<string, string> = {
     hosts: "Hosts with different networks, shells and SSH settings, a proxy, and Debian 13. A worker with remains of k3s and an expired certificate joins, and is upgraded and repaired",
     virtualMachine:
         "A worker with its own kernel, cgroup v2, AppArmor and swap: join, reboot, power cut, leave. A lab host inside it",
-    policyAgent:
-        "NetworkPolicies with flannel on such a worker, beside a master whose kernel cannot enforce them: a bundle without the image, `verify`, an agent that stops, and a cluster that had policies first",
+    policyAgent: "NetworkPolicies with flannel on such a worker, beside a master whose kernel cannot enforce them",
     virtualMaster: "The only master on such a machine: create, change the API server, take a snapshot, reboot",
     sudoRs: "Create and destroy with sudo-rs 0.2.5",
     packages: "Packages from apt repositories, and from a bundle over HTTP",
@@ -127,7 +125,7 @@ export const scenarios: Record<string, string> = {
     calico: "[Calico](../CONTRIBUTING.md#calico-and-cilium), built from its source: policies across nodes, growth, leaving and joining again",
     cilium: "The same with Cilium, with and without kube-proxy",
     ciliumOperations:
-        "Under an application, kube-proxy changes to `nftables`. flannel is replaced by Cilium, a Node is deleted, and a tunnel is down. Without kube-proxy: an agent that fails, an upgrade with a paused worker, reboots, a new endpoint, and the restore of a snapshot",
+        "kube-proxy changes to `nftables`, bad changes of add-ons are taken back, and Cilium replaces flannel. Without kube-proxy: an upgrade, reboots, a new endpoint and a restore",
     dualStack: "Pods, Services and DNS in IPv4 and IPv6, SSH over IPv6, a reboot, and a worker that leaves",
     maintenanceWithCommands:
         "Patches and reboots with load balancers on the masters, an external etcd with dnf, and a host that returns too late",
