@@ -24,7 +24,9 @@ export function byContents<One extends Contents>(snapshots: One[]): One[] {
     const completeUntil = (one: Contents): string =>
         snapshots
             .filter((other) => !other.stale && (other === one || includes(one, other)))
-            .reduce((latest, { taken }) => (taken > latest ? taken : latest), "");
+            .map(({ taken }) => taken)
+            .sort()
+            .at(-1) ?? "";
     return snapshots
         .map((one) => ({ one, until: completeUntil(one), revision: one.revision ?? 0 }))
         .sort(

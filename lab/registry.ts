@@ -76,7 +76,7 @@ export async function locked<T>(
     work: () => Promise<T>,
     waiting: (pid: number) => void = () => {},
 ): Promise<T> {
-    for (let begun = false; ; ) {
+    for (let begun = false; ;) {
         try {
             return await withLock(join(registry, `${what}.lock`), waiting, () => {
                 begun = true;

@@ -37,7 +37,7 @@ export async function bundle(
         bundle: true,
         packages,
         platform: "node",
-        target: "node22",
+        target: "node26",
         minifyWhitespace: packages === "bundle",
         metafile: true,
         logLevel: "error",

@@ -1,6 +1,6 @@
 // Installs the npm packages of package-lock.json if they are missing, so that `npm run` works right after a clone.
 // Writes only to stderr: stdout is for the command that runs next, which may print JSON.
-// If Node.js is too old for the Pulumi SDK, also installs a newer one, which `npm run` uses instead of the machine's.
+// If Node.js is too old, also installs a newer one, which `npm run` uses instead of the machine's.
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
@@ -10,7 +10,7 @@ import { restoreLineEnds } from "./lineEnds.mjs";
 
 const toolchain = dirname(fileURLToPath(import.meta.url));
 const project = dirname(toolchain);
-const oldestNode = 22;
+const oldestNode = 26;
 
 function install(folder) {
     const args = ["ci", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error", "--no-engine-strict"];

@@ -20,7 +20,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 22.24.0
+          node-version: 26.15.1
       - name: Compare the tag with the version
         run: |
           version=$(node --print 'require("./package.json").version')

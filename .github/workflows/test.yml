@@ -24,6 +24,6 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 22.24.0
+          node-version: 26.15.1
       - run: npm test
       - run: npm run test:integration -- slow

@@ -8,10 +8,7 @@ const signed = "tls:index/locallySignedCert:LocallySignedCert";
 
 /** A phase of a CA rotation (pki.rotate, pki.generation), as a plan shows it. */
 export type Phase =
-    | "trusts new CAs"
-    | "signs with different CAs"
-    | "removes old CAs"
-    | "signs with CAs that no node trusts yet";
+    "trusts new CAs" | "signs with different CAs" | "removes old CAs" | "signs with CAs that no node trusts yet";
 
 /** Returns the phase of a CA rotation that a plan runs, or undefined. */
 export function phaseOf(part: Part): Phase | undefined {

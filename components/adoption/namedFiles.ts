@@ -88,7 +88,7 @@ export async function readNamedFiles(
         extraArgs: pod.extraArgs.filter(({ name }) => !namesLog.test(name)),
     }));
     const asked = new Set(known.keys());
-    for (let files = known; ; ) {
+    for (let files = known; ;) {
         const named = readers.flatMap((pod) => pathsOf(pod, files).map(({ hostPath }) => hostPath));
         const unknown = named.filter((path) => !asked.has(path) && asked.add(path));
         if (unknown.length === 0) {

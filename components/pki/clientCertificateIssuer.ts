@@ -122,7 +122,11 @@ export class IdentityIssuer {
         const { crv, d } = this.key.export({ format: "jwk" });
         const curve = curves[crv as keyof typeof curves];
         const digest = createHash("sha256").update(text).digest();
-        return curve.sign(digest, Buffer.from(d as string, "base64url"), { lowS: false }).toBytes("der");
+        return curve.sign(digest, Buffer.from(d as string, "base64url"), {
+            prehash: false,
+            lowS: false,
+            format: "der",
+        });
     }
 }
 

@@ -45,8 +45,7 @@ const root = "cluster";
 
 /** Configuration with all defaults and, as `given`, without them; or all its mistakes. */
 export type Checked =
-    | { config: CompleteClusterConfig; given: ClusterConfig; sshRoutes?: SshRoutes }
-    | { mistakes: Mistake[] };
+    { config: CompleteClusterConfig; given: ClusterConfig; sshRoutes?: SshRoutes } | { mistakes: Mistake[] };
 
 /** Checks each setting with the schema, then compares settings with each other. */
 export function check(written: unknown, count: number | undefined): Checked {

@@ -3,7 +3,7 @@
 # Copy this job to .gitlab-ci.yml, and create a pipeline schedule that runs it every night on a protected branch;
 # "prod" is the stack's name.
 drift:
-  image: node:22.24.0
+  image: node:26.15.1
   tags: [on-premises] # a runner that reaches the hosts over SSH, and the endpoint
   timeout: 30 minutes
   rules:

@@ -31,7 +31,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 22.24.0
+          node-version: 26.15.1
           cache: npm
       # Without a command, this only installs the CLI.
       - uses: pulumi/actions@v7

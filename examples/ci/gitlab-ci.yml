@@ -10,7 +10,7 @@ workflow:
     on_new_commit: interruptible
 
 preview:
-  image: node:22.24.0
+  image: node:26.15.1
   interruptible: true
   timeout: 10 minutes
   rules:

@@ -31,7 +31,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 22.24.0
+          node-version: 26.15.1
       - run: >-
           npm run toolchain --
           pulumi pulumi-resource-tls pulumi-resource-random pulumi-resource-kubernetes pulumi-resource-command
@@ -73,7 +73,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 22.24.0
+          node-version: 26.15.1
       - name: Require cgroup v2
         run: stat --file-system --format=%T /sys/fs/cgroup | grep --line-regexp cgroup2fs
       # GitHub promises only 14 GB, and six nodes get two versions of Kubernetes.
@@ -119,7 +119,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 22.24.0
+          node-version: 26.15.1
       - run: sudo env "PATH=$PATH" npm run test:long -- "$ADDON"
         env:
           ADDON: ${{ matrix.addon }}

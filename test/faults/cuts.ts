@@ -74,7 +74,7 @@ export async function runCuts(
     };
     const stage: Stage = { cluster, roles, traces: cluster.hosts.map((host) => cluster.trace(host)), reach };
     try {
-        for (let repaired = false; !repaired; ) {
+        for (let repaired = false; !repaired;) {
             const left = outcome.struck.length > 0 && enough() ? [] : points.filter((p) => !outcome.struck.includes(p));
             const { cut, status, words, seconds } = await upStruckBy(fault, left, stage);
             outcome.words += `==== ${cut ? "a run that was cut" : "repair"}\n${words}`;

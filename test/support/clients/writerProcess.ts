@@ -151,7 +151,7 @@ class Watch {
 
     /** Runs as long as this process. */
     async follow(first: IncomingMessage): Promise<void> {
-        for (let stream: IncomingMessage | undefined = first; ; ) {
+        for (let stream: IncomingMessage | undefined = first; ;) {
             if (stream) {
                 await this.takeAll(stream).catch(() => {}); // the connection was interrupted
                 report.watchBreaks.push(new Date().toISOString());

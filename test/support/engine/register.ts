@@ -88,7 +88,7 @@ async function registerAll(clusters: [string, KubeadmClusterArgs][]): Promise<Re
     const kubeconfigs = components.map(({ kubeconfig }) => kubeconfig);
     await Promise.all(kubeconfigs.map((output) => new Promise((resolve) => output.apply(resolve))));
     // Registrations that depend on outputs of others arrive in later turns of the event loop.
-    for (let count = -1; count !== latest.length; ) {
+    for (let count = -1; count !== latest.length;) {
         count = latest.length;
         await waitForRPCs();
         await new Promise((resolve) => setImmediate(resolve));
