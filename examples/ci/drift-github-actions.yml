@@ -27,7 +27,7 @@ jobs:
       # Without a command, this only installs the CLI.
       - uses: pulumi/actions@v7
         with:
-          pulumi-version: 3.279.0
+          pulumi-version: 3.280.0
       - run: npm ci --ignore-scripts # from a Git URL: npm ci --allow-git=root
       - run: pulumi preview --stack prod --refresh --diff --expect-no-changes
         env:

@@ -10,7 +10,7 @@ drift:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   variables:
     # Masked and protected CI/CD variables: PULUMI_CONFIG_PASSPHRASE, and PULUMI_BACKEND_URL or PULUMI_ACCESS_TOKEN.
-    PULUMI_VERSION: 3.279.0
+    PULUMI_VERSION: 3.280.0
   before_script:
     - curl -fsSL "https://get.pulumi.com/releases/sdk/pulumi-v$PULUMI_VERSION-linux-x64.tar.gz" | tar -xzC /opt
     - export PATH="/opt/pulumi:$PATH"

@@ -36,7 +36,7 @@ jobs:
       # Without a command, this only installs the CLI.
       - uses: pulumi/actions@v7
         with:
-          pulumi-version: 3.279.0
+          pulumi-version: 3.280.0
       - run: npm ci --ignore-scripts # from a Git URL: npm ci --allow-git=root
 
       - name: Preview

@@ -23,7 +23,7 @@ preview:
     name: preview
   variables:
     # Masked CI/CD variables of the environment: PULUMI_CONFIG_PASSPHRASE, and PULUMI_BACKEND_URL or PULUMI_ACCESS_TOKEN.
-    PULUMI_VERSION: 3.279.0
+    PULUMI_VERSION: 3.280.0
     PULUMI_K8S_CLIENT_TIMEOUT: "2" # gives up on an unreachable API server after 2 seconds
   before_script:
     - curl -fsSL "https://get.pulumi.com/releases/sdk/pulumi-v$PULUMI_VERSION-linux-x64.tar.gz" | tar -xzC /opt
