@@ -10,6 +10,7 @@ import { mayBeReplaced } from "./immutableFields";
 import { titleOf } from "./liveObject";
 import { type AddonResource, hasOtherCreator, type Ownership, retainAnnotation, retainMarkOf } from "./ownership";
 import { replacementOptions } from "./replacement";
+import { hasClaimsOfPods, scaleGuard } from "./scaleGuard";
 
 export type { KubernetesObject };
 
@@ -140,6 +141,9 @@ async function withOptions(
         const retainOnDelete = isShared || (isForeign && !context.neverRetained?.includes(object.kind)) || undefined;
         const replacement = former && replacementOptions(object, former, context.master, addon);
         const options = { aliases: former ? [former.urn] : [], retainOnDelete, ...replacement, ...guards[index] };
+        if (former && context.master && hasClaimsOfPods(object)) {
+            options.hooks = { ...options.hooks, beforeUpdate: [scaleGuard(object, context.master)] };
+        }
         if (pulumi.runtime.isDryRun() && former && !retainOnDelete && mayBeReplaced(object, former)) {
             Object.assign(annotations, { [previewAnnotation]: unknownText });
             options.ignoreChanges = [...(options.ignoreChanges ?? []), `metadata.annotations.${previewAnnotation}`];

@@ -6,8 +6,9 @@ import type { AnyMaster } from "../ssh/anyMaster";
 import { existingData, isAmong, keepPolicy, lossesOfUpgrade, policyOf, upgradeRefusal } from "./chartLosses";
 import { dataAmong, type ReleaseName, recordedData } from "./helmRelease";
 import { stayNotice } from "./holdsData";
-import { identitiesOf, readObjects } from "./liveObject";
+import { identitiesOf, readObjects, titleOf } from "./liveObject";
 import type { ReleaseInputs } from "./renderChart";
+import { hasClaimsOfPods, scaleRefusal } from "./scaleGuard";
 
 /** Marks a keep policy that is only for one upgrade. It remains if the upgrade fails. */
 const temporary = "kubeadm-ha/kept-for-upgrade";
@@ -49,15 +50,17 @@ export class UpgradeGuard {
         this.data = await recordedData(inputs, "upgrade", this.master).catch(refuse);
         const live = await this.withoutTemporaryPolicy(this.data).catch(refuse);
         const unprotected = lossesOfUpgrade(live, []);
-        if (unprotected.length === 0) {
+        if (unprotected.length === 0 && !live.some(hasClaimsOfPods)) {
             return;
         }
-        const losses = await this.render(inputs).then(
-            (next) => lossesOfUpgrade(live, dataAmong(next, inputs.namespace)),
-            () => [], // the policy protects the objects, and Helm reports a broken chart
+        const next = await this.render(inputs).then(
+            (objects) => dataAmong(objects, inputs.namespace),
+            () => this.data, // the policy protects the objects, and Helm reports a broken chart
         );
-        if (losses.length > 0) {
-            throw new pulumi.RunError(upgradeRefusal(inputs, losses));
+        const losses = lossesOfUpgrade(live, next);
+        const refusals = losses.length > 0 ? [upgradeRefusal(inputs, losses)] : this.scaleRefusals(live, next);
+        if (refusals.length > 0) {
+            throw new pulumi.RunError(refusals.join("\n"));
         }
         await this.annotate(unprotected, `${keepPolicy}=keep ${temporary}=true`).catch(refuse);
     }
@@ -77,6 +80,13 @@ export class UpgradeGuard {
                 `The chart ${release.name} is upgraded, but its objects may keep the annotation ${keepPolicy} until its next upgrade (${(error as Error).message})`,
             ];
         }
+    }
+
+    private scaleRefusals(live: KubernetesObject[], next: KubernetesObject[]): string[] {
+        return live.flatMap((object) => {
+            const [former, wanted] = [this.data, next].map((all) => all.find((one) => titleOf(one) === titleOf(object)));
+            return (former && wanted && scaleRefusal(former, object, wanted)) ?? [];
+        });
     }
 
     /** Removes that policy, unless the recorded revision sets one itself, and returns the objects as they are then. */

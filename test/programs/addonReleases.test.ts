@@ -168,6 +168,21 @@ describe("the next release of an add-on, with the engine and an API server", fun
         stack.pulumiOrThrow(["preview", "--expect-no-changes"]);
     });
 
+    it("is refused if fewer replicas would delete claims, until the user has scaled the StatefulSet", async () => {
+        const publishWith = (replicas: number) => {
+            const set = dataObjects(2)[2];
+            const spec = { ...set.spec, replicas, persistentVolumeClaimRetentionPolicy: { whenScaled: "Delete" } };
+            publish([...immutableObjects(2), { ...set, spec }, expiring(2)]);
+        };
+        publishWith(2);
+        stack.upOrThrow();
+        publishWith(1);
+        assert.match(stack.up().output, /default\/database is not changed, .* the claims of database-1\./);
+        assert.equal(await cluster.kubectl("get statefulset database --output jsonpath={.spec.replicas}"), "2");
+        await cluster.kubectl("scale statefulset database --replicas 1");
+        stack.upOrThrow();
+    });
+
     it("leaves a stack that is destroyed without its program, or a kubelet", () => {
         rmSync(join(stack.programFolder, "app.yaml"));
         assert.match(stack.destroyOrThrow().output, /\d+ deleted/);

@@ -101,6 +101,34 @@ describe("upgrading a chart", () => {
         await assert.rejects(new UpgradeGuard(silent, assert.fail).before(release), /no master can.*m1: timeout/);
     });
 
+    it("is refused if it scales down a StatefulSet that then deletes claims", async () => {
+        const set = (replicas, whenScaled = "Delete", more = {}) => ({
+            ...database,
+            spec: { volumeClaimTemplates: [{}], persistentVolumeClaimRetentionPolicy: { whenScaled }, replicas, ...more },
+        });
+        const refusal = (former, live, next) =>
+            new UpgradeGuard(masterWith({ deployed: [former] }, [live]), async () => [next]).before(release).then(
+                () => "",
+                ({ message }) => message,
+            );
+        assert.match(
+            await refusal(set(3), set(3), set(1)),
+            /claims of database-1, database-2\..*'kubectl scale statefulset database --namespace shop --replicas 1'/,
+        );
+        assert.match(await refusal(set(2), set(3), set(2)), /claims of database-2\./);
+        assert.match(await refusal(set(2), set(2), set(undefined)), /claims of database-1\./);
+        assert.match(await refusal(set(2, "Retain"), set(2, "Retain"), set(1)), /claims of database-1\./);
+        assert.match(await refusal(set(2), set(2), set(2, "Delete", { ordinals: { start: 1 } })), /of database-0\./);
+        for (const objects of [
+            [set(3), set(1), set(1)],
+            [set(3), set(3), set(4)],
+            [set(3), set(3), set(1, "Retain")],
+            [set(undefined), set(3), set(undefined)],
+        ]) {
+            assert.equal(await refusal(...objects), "");
+        }
+    });
+
     it("gives the data the keep policy, also if the chart cannot be rendered", async () => {
         for (const render of [async () => [claim], () => Promise.reject(new Error("no such folder"))]) {
             const master = masterWith({ deployed: [claim] }, [claim]);
