@@ -4,6 +4,7 @@ import { byFamily } from "../../config/schema/families";
 import { splitHostAndPort } from "../../config/schema/formats";
 import { lacksKubeProxy } from "../../config/validation/lacksKubeProxy";
 import type { Chart } from "./chart";
+import { keepPolicy } from "./chartLosses";
 import { overridden } from "./chartValues";
 
 /** Source of the address, and of the names of the values: cilium/charts, CNAME and cilium-1.20.0.tgz */
@@ -52,6 +53,8 @@ function valuesOf({ network, endpoint, kubeadm, masters, workers }: ClusterPlan,
         }),
         // By default, Cilium renames the files of other programs in /etc/cni/net.d. Beside kube-proxy, host ports need portmap.
         cni: { exclusive: false, ...(!replacesKubeProxy && { chainingMode: "portmap" }) },
+        // The chart creates a Namespace, so `removeCni` could not uninstall it otherwise.
+        secretsNamespaceAnnotations: { [keepPolicy]: "keep" },
         hubble: { peerService: { clusterDomain: dnsDomain } },
         // Pods read their settings only when they start.
         rollOutCiliumPods: true,

@@ -215,6 +215,11 @@ describe("add-ons", () => {
         assert.throws(() => networkManifest(other), /cniSource: has no DaemonSet with a container calico-node/);
     });
 
+    it("let Helm keep Cilium's Namespace, without which 'removeCni' would be refused", () => {
+        const { values } = cilium(planCluster(cluster({ network: { cni: "cilium" } })));
+        assert.deepEqual(values.secretsNamespaceAnnotations, { "helm.sh/resource-policy": "keep" });
+    });
+
     it("give Cilium the nodes' pod networks, and the endpoint if there is no kube-proxy", () => {
         const network = { cni: "cilium", cniValues: { operator: { replicas: 3 } } } as const;
         const { values } = cilium(planCluster(cluster({ network })));
