@@ -30,10 +30,13 @@ const subnet = new hcloud.NetworkSubnet("prod", {
     ipRange: network.ipRange,
 });
 
-/**
- * Creates a server. cloud-init installs its host key, so the first connection can already check it. Keep pods away from
- * the metadata service (169.254.169.254): it has the private key.
- */
+// The metadata service has the private host key, so only the host itself may reach it, and no pod.
+const bootcmd = [
+    "ip rule add priority 100 to 169.254.169.254 iif lo lookup main",
+    "ip rule add priority 101 to 169.254.169.254 prohibit",
+];
+
+/** Creates a server. cloud-init installs its host key, so the first connection can already check it. */
 function machine(name: string, image: string): Machine {
     const key = new tls.PrivateKey(`${name}-host-key`, { algorithm: "ED25519" });
     const hostKey = key.publicKeyOpenssh.apply((line) => line.trim());
@@ -48,7 +51,10 @@ function machine(name: string, image: string): Machine {
             firewallIds: [firewall.id.apply(Number)],
             networks: [{ subnetId: subnet.id, aliasIps: [] }],
             userData: pulumi
-                .jsonStringify({ ssh_keys: { ed25519_private: key.privateKeyOpenssh, ed25519_public: hostKey } })
+                .jsonStringify({
+                    bootcmd,
+                    ssh_keys: { ed25519_private: key.privateKeyOpenssh, ed25519_public: hostKey },
+                })
                 .apply((config) => `#cloud-config\n${config}`),
         },
         // A change of these would switch off or replace all servers at once. It takes effect with the next generation.

@@ -5,10 +5,13 @@ import { KubeadmCluster } from "kubeadm-ha";
 
 const user = "debian";
 
-/**
- * Creates an instance. cloud-init installs its host key, so the first connection can already check it. Keep pods away from
- * the metadata service (169.254.169.254): it has the private key.
- */
+// The metadata service has the private host key, so only the host itself may reach it, and no pod.
+const bootcmd = [
+    "ip rule add priority 100 to 169.254.169.254 iif lo lookup main",
+    "ip rule add priority 101 to 169.254.169.254 prohibit",
+];
+
+/** Creates an instance. cloud-init installs its host key, so the first connection can already check it. */
 function machine(name: string) {
     const key = new tls.PrivateKey(`${name}-host-key`, { algorithm: "ED25519" });
     const hostKey = key.publicKeyOpenssh.apply((line) => line.trim());
@@ -22,6 +25,7 @@ function machine(name: string) {
             networks: [{ name: "nodes" }],
             userData: pulumi
                 .jsonStringify({
+                    bootcmd,
                     ssh_keys: { ed25519_private: key.privateKeyOpenssh, ed25519_public: hostKey },
                 })
                 .apply((config) => `#cloud-config\n${config}`),

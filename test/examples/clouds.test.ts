@@ -138,6 +138,7 @@ for (const name of Object.keys(edits)) {
                 assert.ok(first.hosts.slice(1).every(({ nodeIp }) => nodeIp?.startsWith("10.0.0.")));
                 assert.equal(new Set(first.hosts.map(({ hostKey }) => hostKey)).size, 6);
                 assert.ok(first.hosts.some(({ hostKey }) => JSON.stringify(server.userData).includes(hostKey)));
+                assert.match(JSON.stringify(server.userData), /bootcmd.*169\.254\.169\.254 prohibit/);
             });
         }
 
