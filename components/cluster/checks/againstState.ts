@@ -12,7 +12,7 @@ import { withoutStandIns } from "../lateAddresses";
 import type { PreviousCluster } from "../previousCluster";
 import { noPauseInRecovery } from "../recovery";
 import type { Findings, LastState, Run } from "../run";
-import { beginsRollback, checkVersion } from "../versionSkew";
+import { beginsRollback, checkVersion, masterVersions } from "../versionSkew";
 import { workersOfRun } from "../workersOfRun";
 import { refuseFailingJoins } from "./failingJoins";
 import { readMachines } from "./machineFacts";
@@ -24,7 +24,7 @@ import { checkRecord } from "./record";
 import { replacementRefusals } from "./replacedMachines";
 import { reusedMachines } from "./reusedMachines";
 import { checkRollback } from "./rollback";
-import { encryptionMessages, endpointMessages, summary } from "./summary";
+import { encryptionMessages, encryptionReminders, endpointMessages, summary } from "./summary";
 
 /**
  * Compares this run with the last state, and says what it does. It opens no connection.
@@ -73,6 +73,7 @@ export async function checkAgainstState(run: Run, last: LastState): Promise<Find
         ...managing,
         ...endpointMessages(plan, previous),
         ...encryptionMessages(plan, previous, inputs.defaults),
+        ...encryptionReminders(applied.config, masterVersions(plan, previous)),
     ]) {
         pulumi.log.info(withoutStandIns(message, inputs.unknown), cluster);
     }

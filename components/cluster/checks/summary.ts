@@ -1,6 +1,9 @@
 import type { ClusterPlan } from "../../../config/clusterPlan";
 import { pausedWorkers } from "../../../config/pools";
 import type { Protections } from "../../../config/safeDefaults";
+import type { ClusterConfig } from "../../../config/schema/cluster";
+import { minorOf } from "../../../config/schema/kubernetesVersions";
+import { oldestEncryptedMinor } from "../../../config/validation/encryption";
 import { apiServerAddress, backEndOf } from "../../hostFiles/nginxConfiguration";
 import { joinedMasters, type PreviousCluster } from "../previousCluster";
 import { someNames } from "../someNames";
@@ -44,6 +47,14 @@ export function encryptionMessages(
         ];
     }
     return encryption && encryptionPhase?.generation === 0 ? ["All Secrets are encrypted in this run."] : [];
+}
+
+/** Older versions need `encryption: false`, which is easily forgotten. @param versions of the masters before this run */
+export function encryptionReminders({ encryption, kubernetesVersion }: ClusterConfig, versions: string[]): string[] {
+    const canEncrypt = (version: string): boolean => minorOf(version) >= oldestEncryptedMinor;
+    return encryption === false && canEncrypt(kubernetesVersion) && !versions.every(canEncrypt)
+        ? [`Kubernetes ${kubernetesVersion} can encrypt Secrets. After this run, remove 'encryption: false'.`]
+        : [];
 }
 
 /** What the user must know or do about the endpoint and their own load balancer. */

@@ -1,5 +1,10 @@
 import { strict as assert } from "node:assert";
-import { encryptionMessages, endpointMessages, summary } from "../../../components/cluster/checks/summary";
+import {
+    encryptionMessages,
+    encryptionReminders,
+    endpointMessages,
+    summary,
+} from "../../../components/cluster/checks/summary";
 import { previousCluster } from "../../../components/cluster/previousCluster";
 import { checkVersion } from "../../../components/cluster/versionSkew";
 import { planCluster } from "../../../config/clusterPlan";
@@ -41,6 +46,13 @@ describe("summary of a run", () => {
         assert.match(told(undefined, phase(0)), /plain text\. .* one at a time .* run 'pulumi up' again/);
         assert.match(told(phase(0), phase(1)), /All Secrets are encrypted in this run/);
         assert.equal(told(undefined, phase(1)) + told(phase(1), phase(1)), "");
+    });
+
+    it("reminds of 'encryption: false' in the upgrade that makes it needless", () => {
+        const told = (from, kubernetesVersion) =>
+            encryptionReminders(smallCluster({ kubernetesVersion, encryption: false }), [from]);
+        assert.match(told("1.33.4", "1.34.3").join(), /remove 'encryption: false'/);
+        assert.deepEqual([...told("1.32.1", "1.33.4"), ...told("1.34.3", "1.35.4")], []);
     });
 
     it("invents no host after 'reset: true'", () => {
