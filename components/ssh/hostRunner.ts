@@ -44,7 +44,7 @@ export class NotReached extends Error {
 /** What is known of a command before its login, too. */
 export interface RunListener extends Listener {
     /** Receives the reason of each failed attempt to connect, if another one follows. */
-    retries?(words: string, failedAt: FailedAt, isRefused: boolean): void;
+    retries?(words: string): void;
     /** Is called after the login. */
     reached?(): void;
 }
@@ -178,7 +178,7 @@ export class HostRunner {
                     throw new NotReached(`${what}${attempts}: ${reasons}${adviceOn(reasons)}`, { cause });
                 }
                 const words = `${host} is not reached yet (attempt ${failures} of ${limit + 1}): ${reason}`;
-                listener.retries?.(words, failedAtOf(error as Error), isRefused);
+                listener.retries?.(words);
                 const rest = isRefused ? pauseAfterRefusal(refused, secondsForRefusals) * 1_000 : pause;
                 await sleep(rest, undefined, { signal }).catch(() => {});
             }

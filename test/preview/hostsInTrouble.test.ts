@@ -278,8 +278,8 @@ describe("a host in trouble, at a real sshd", () => {
             assert.match(failure.failed, /has failed in [2-9] attempts: .*; then: the time limit of 2 s is over/);
         });
 
-        it("is left to the steps if it refuses the login, and no other host accepts one", async () => {
-            assert.equal(await failureOf({ privateKey: keys.text("other") }), undefined);
+        it("stops the run if it refuses the login, without which the guards cannot ask the cluster", async () => {
+            assert.equal(await failureOf({ privateKey: keys.text("other") }), "login");
         });
     });
 

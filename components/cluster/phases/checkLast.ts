@@ -12,7 +12,6 @@ import { resolved } from "../../pulumi/resolved";
 import { waitFor } from "../../pulumi/waiting";
 import { addedNodes, leavingHosts, leavingNodes, type PreviousCluster, type PreviousHost } from "../previousCluster";
 import type { Run } from "../run";
-import type { Runner } from "../runnerChoice";
 import { someNames } from "../someNames";
 import type { ChangedHost } from "./changedHosts";
 import type { Changes } from "./changes";
@@ -45,7 +44,7 @@ export async function waitForChangedHosts(run: Run, { recorded }: Changes): Prom
     if (asked.size === 0) {
         return;
     }
-    const verdicts = new Verdicts(plan, previous, awaited, new Set(changed), inputs.runner.name);
+    const verdicts = new Verdicts(plan, previous, awaited, new Set(changed));
     const watch = new ClusterWatch(pulumi.getStack(), plan, (name) => inputs.access.login(name), asked);
     let status: ClusterStatus | undefined;
     const findMissing = async (): Promise<string[]> => {
@@ -101,7 +100,6 @@ class Verdicts {
         previous: PreviousCluster,
         private readonly awaited: Set<string>,
         private readonly changed: Set<string>,
-        private readonly runner: Runner["name"],
     ) {
         this.added = addedNodes(plan, previous);
         this.isReplacement = leavingNodes(plan, previous).length > 0 && this.added.length > 0;
@@ -115,9 +113,6 @@ class Verdicts {
 
     /** Empty if the run has succeeded. */
     missing(status: ClusterStatus): string[] {
-        if (this.lacksLogin(status)) {
-            return [];
-        }
         const hosts = this.waitingFor(status).map(
             ({ name, node }) => `${name} to ${node && !isReady(node) ? "become Ready" : "work"}`,
         );
@@ -147,13 +142,6 @@ class Verdicts {
             return listsNodes ? [] : ["a master that lists the Nodes"];
         }
         return hosts.some(({ role, membership }) => role === "master" && membership) ? [] : ["the report of a master"];
-    }
-
-    /** Commands can use keys that the program cannot (reachHosts.ts). Such a cluster gets warnings, and no node leaves it. */
-    private lacksLogin({ hosts }: ClusterStatus): boolean {
-        const asked = hosts.filter(({ membership, failedAt }) => membership || failedAt);
-        const isRefused = asked.every(({ failedAt }) => failedAt === "login" || failedAt === "bastion");
-        return this.runner === "command" && !this.isReplacement && isRefused;
     }
 
     private isDrained({ name }: HostStatus): boolean {
