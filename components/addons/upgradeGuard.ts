@@ -84,7 +84,9 @@ export class UpgradeGuard {
 
     private scaleRefusals(live: KubernetesObject[], next: KubernetesObject[]): string[] {
         return live.flatMap((object) => {
-            const [former, wanted] = [this.data, next].map((all) => all.find((one) => titleOf(one) === titleOf(object)));
+            const [former, wanted] = [this.data, next].map((all) =>
+                all.find((one) => titleOf(one) === titleOf(object)),
+            );
             return (former && wanted && scaleRefusal(former, object, wanted)) ?? [];
         });
     }

@@ -28,6 +28,24 @@ const volumesPath = "/api/v1/persistentvolumes";
 const stateFile = ({ folder }) => join(folder, "state/.pulumi/stacks/kubeadm-ha/stories.json");
 const reachesNoHost = (_, moments: string[]) => !moments.some((moment) => moment.includes(": "));
 
+const shop = (claim) => [{ name: "shop", chart: "./shop", namespace: "default", values: { claim, password: "any" } }];
+
+async function installShop(file, simulation: Simulation) {
+    writeChartWithData(join(simulation.stack.folder, "shop"));
+    // The simulation has no controller that binds claims, and Helm would wait for one.
+    const binding = setInterval(
+        () => simulation.cluster.api.call("PATCH", `${claimPath}/status`, { status: { phase: "Bound" } }),
+        500,
+    );
+    await simulation.pulumi({ ...file, addons: shop("orders") }, "up");
+    clearInterval(binding);
+}
+
+async function keepsClaim({ cluster }: Simulation) {
+    const claim = await cluster.api.call("GET", claimPath);
+    return claim !== undefined && !claim.metadata.deletionTimestamp;
+}
+
 export const refusals: Record<string, Refusal> = {
     "a destroy": { command: "destroy", says: /would delete a protected cluster/ },
     "a run that cannot read the state": {
@@ -95,24 +113,16 @@ export const refusals: Record<string, Refusal> = {
     },
     "a chart's upgrade that would delete a claim": {
         async prepare(file, simulation) {
-            writeChartWithData(join(simulation.stack.folder, "shop"));
-            const shop = (claim) => [
-                { name: "shop", chart: "./shop", namespace: "default", values: { claim, password: "any" } },
-            ];
-            // The simulation has no controller that binds claims, and Helm would wait for one.
-            const binding = setInterval(
-                () => simulation.cluster.api.call("PATCH", `${claimPath}/status`, { status: { phase: "Bound" } }),
-                500,
-            );
-            await simulation.pulumi({ ...file, addons: shop("orders") }, "up");
-            clearInterval(binding);
+            await installShop(file, simulation);
             file.addons = shop("renamed");
         },
         says: /Upgrading the chart shop .* would delete the \w+ default\/orders/,
-        holds: async ({ cluster }) => {
-            const claim = await cluster.api.call("GET", claimPath);
-            return claim !== undefined && !claim.metadata.deletionTimestamp;
-        },
+        holds: keepsClaim,
+    },
+    "the removal of a chart with a claim": {
+        prepare: installShop,
+        says: /Uninstalling the chart shop .* would delete the \w+ default\/orders/,
+        holds: keepsClaim,
     },
     // The last, because the volume stays.
     "the removal of a node with a local volume": {

@@ -104,7 +104,12 @@ describe("upgrading a chart", () => {
     it("is refused if it scales down a StatefulSet that then deletes claims", async () => {
         const set = (replicas, whenScaled = "Delete", more = {}) => ({
             ...database,
-            spec: { volumeClaimTemplates: [{}], persistentVolumeClaimRetentionPolicy: { whenScaled }, replicas, ...more },
+            spec: {
+                volumeClaimTemplates: [{}],
+                persistentVolumeClaimRetentionPolicy: { whenScaled },
+                replicas,
+                ...more,
+            },
         });
         const refusal = (former, live, next) =>
             new UpgradeGuard(masterWith({ deployed: [former] }, [live]), async () => [next]).before(release).then(
