@@ -45,7 +45,7 @@ describePart("machines that come and go", { hosts: ["m1", "m2", "w1", "w2"], cre
 
     it("set a worker and the load balancer up again after a new image", async () => {
         changeMachines({ w2: "b", lb: "b" });
-        cluster.up({ allowLossOf: ["lb"] });
+        cluster.up({ allowLossOf: ["lb", "w2"] });
         await cluster.isSettled();
         assert.equal(
             cluster.kubectl("get", "node/w2", "-o=jsonpath={.metadata.labels.disk} {.spec.providerID}"),

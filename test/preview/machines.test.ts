@@ -97,6 +97,8 @@ describe("machines in the same program", function () {
     it("sets a worker and a load balancer up again whose machines are deleted first, also after a failure", () => {
         changeMachines({ lb: "c", w1: "b" }, { replacement: "deletes first" });
         change({ allowLossOf: ["lb"] });
+        assert.match(cluster.stack.pulumi(["preview"]).output, /w1 would get a new disk .* add w1 to allowLossOf/);
+        change({ allowLossOf: ["lb", "w1"] });
         assert.match(
             judgePlan(cluster.stack.planFile(), {}).words,
             /w1: .* not drained, loses its local volumes.*\(load balancer\) is set up again.*\(worker\) is set up again/s,
@@ -110,7 +112,7 @@ describe("machines in the same program", function () {
 
     it("lets a worker leave from its former machine if that still ran, and the new one has got a new name", () => {
         changeMachines({ w1: "c" }, { replacement: "creates first" });
-        change({ workers: [{ ...cluster.config().workers[0], host: "127.0.0.29" }] });
+        change({ allowLossOf: undefined, workers: [{ ...cluster.config().workers[0], host: "127.0.0.29" }] });
         const refused = upFailingAt("11 forget").ran;
         change(cluster.config({}, ["m1", "m2", "m3"], ["w2"]));
         const ran = refused + up().ran;

@@ -80,7 +80,10 @@ export const edits: Record<string, Edit> = {
     "replaces all workers": replace(["w1", "w2"], ["w4", "w5"]),
     "replaces lb1 with lb4": replace(["lb1"], ["lb4"]),
     "gives m2 a new instance": set(["m2"], newImage),
-    "gives w1 a new instance": set(["w1"], newImage),
+    "gives w1 a new instance": (file) => {
+        set(["w1"], newImage)(file);
+        file.allowLossOf = ["w1"];
+    },
     "gives lb1 a new instance": set(["lb1"], newImage),
     "renames w2": set(["w2"], newName),
     "renames the masters, with a new image": set(["m1", "m2", "m3"], (one) => ({ ...newName(one), ...newImage() })),
@@ -164,7 +167,7 @@ const advice: [RegExp, (...found: string[]) => Advice][] = [
         }),
     ],
     [
-        /To give it up, add (\S+) to allowLossOf/,
+        /To (?:give it up|accept the loss), add (\S+) to allowLossOf/,
         (name) => ({
             words: `allows the loss of ${name}`,
             edit: (file) => ({ ...file, allowLossOf: [...(file.allowLossOf ?? []), name] }),

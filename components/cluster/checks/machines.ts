@@ -1,8 +1,7 @@
 import type { ClusterPlan } from "../../../config/clusterPlan";
 import type { Role } from "../../hostFiles/hostSettings";
-import { hasChangedResources, hasNewInstance, type MachineFacts } from "../../machines/machineRecord";
+import { hasChangedResources, hasNewInstance, type MachineFacts, notKnown } from "../../machines/machineRecord";
 import { someNames } from "../someNames";
-import { batchSize } from "../upgradeOrder";
 
 /** Ends each warning about machines and their data. */
 export const seeMachines = "See docs/machines.md";
@@ -24,20 +23,16 @@ export function reuseRefusals(reuses: string[]): string[] {
 }
 
 /** Why a preview must fail. In a run it is too late: the machines have changed before the cluster sees them. */
-export function machineRefusals(
-    { upgrade, workers, loadBalancers, allowLossOf = [] }: ClusterPlan,
-    machines: MachineFacts[],
-): string[] {
+export function machineRefusals({ loadBalancers, allowLossOf = [] }: ClusterPlan, machines: MachineFacts[]): string[] {
     const notAllowed = (names: string[]): string[] => names.filter((name) => !allowLossOf.includes(name));
     const withData = withNewDisks(machines, "master", "etcd");
-    const ofWorkers = notAllowed(withNewDisks(machines, "worker"));
+    const ofWorkers = notAllowed(machines.filter(isReplacedWorker).map(({ name }) => name));
     const ofBalancers = withNewDisks(machines, "load-balancer");
-    const limit = batchSize(upgrade, workers.length);
     const refusals = [
         withData.length > 0 &&
             `The instance of ${someNames(withData)} changes, or is not known. A master or etcd host loses its data with its disk, and allowLossOf does not cover that. To replace it, ${newMachines}. If a disk is gone already, set 'lost: true' on its host, or follow docs/recovery.md.`,
-        ofWorkers.length > limit &&
-            `${someNames(ofWorkers)} would get new disks at the same time, without a drain, but upgrade.maxUnavailable is ${limit}. Change fewer in one run, or list them in allowLossOf. To replace a worker with a drain, ${newMachines}.`,
+        ofWorkers.length > 0 &&
+            `${someNames(ofWorkers)} would get a new disk without a drain, and lose any local volumes. To replace a worker with a drain, ${newMachines}. To accept the loss, add ${ofWorkers.join(", ")} to allowLossOf.`,
         ofBalancers.length === loadBalancers.length &&
             notAllowed(ofBalancers).length > 0 &&
             `Every load balancer would get a new disk, so the cluster would have no endpoint for a while. Keep one as it is, or set allowLossOf: [${ofBalancers.join(", ")}].`,
@@ -75,6 +70,13 @@ export function machineWarnings(machines: MachineFacts[]): string[] {
     return messages.flatMap(([hosts, message]) =>
         hosts.length > 0 ? `${someNames(hosts)}: ${message}. ${seeMachines}` : [],
     );
+}
+
+/** A preview cannot ask the cluster for volumes and workloads. Most providers give a replacement no ID there. */
+function isReplacedWorker(machine: MachineFacts): boolean {
+    const { role, isInUse, ownSources = [], ids, former } = machine;
+    const isReplaced = ownSources.some((source) => ids?.[source] === notKnown && former?.sources?.includes(source));
+    return role === "worker" && isInUse && (isReplaced || hasNewInstance(machine));
 }
 
 function withNewDisks(machines: MachineFacts[], ...roles: Role[]): string[] {

@@ -38,11 +38,19 @@ describe("a new instance", () => {
         assert.match(refused(smallCluster(), changed("m1")), /remove the host's 'instance'.*derive its 'host' from/);
     });
 
-    it("is refused for too many workers and for all load balancers, unless that is allowed", () => {
+    it("is refused for a worker and for all load balancers, unless that is allowed", () => {
         const all = ["w1", "w2", "lb1", "lb2"].map((name) => changed(name));
-        assert.match(refused(pairCluster(), ...all), /w1, w2 would .*maxUnavailable is 1.*Every load balancer/);
-        assert.equal(refused(pairCluster(), all[0], all[2]), "");
-        assert.equal(refused({ ...pairCluster(), allowLossOf: ["w1", "lb1", "lb2"] }, ...all), "");
+        assert.match(refused(pairCluster(), ...all), /w1, w2 would .*add w1, w2 to allowLossOf.*Every load balancer/);
+        assert.match(refused(pairCluster(), all[0]), /^w1 would get a new disk/);
+        assert.equal(refused(pairCluster(), all[2]), "");
+        assert.equal(refused({ ...pairCluster(), allowLossOf: ["w1", "w2", "lb1", "lb2"] }, ...all), "");
+    });
+
+    it("is not needed to refuse a worker whose machine is replaced, unlike one that only comes from a new resource", () => {
+        const worker = (ids) =>
+            changed("w1", { instance: undefined, former: { sources: ["w1"] }, ownSources: Object.keys(ids), ids });
+        assert.match(refused(pairCluster(), worker({ w1: notKnown })), /^w1 would get a new disk/);
+        assert.equal(refused(pairCluster(), worker({ w1: "7", w3: notKnown })), "");
     });
 
     it("sets up again all but joined masters and etcd hosts, and no worker that was recovered or has lost the setting", () => {
