@@ -10,6 +10,7 @@ set -euo pipefail
 . "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/etcd/defragmentation.sh"
 . "$STEP_LIB/etcd/leadership.sh"
+. "$STEP_LIB/etcd/restart-lock.sh"
 . "$STEP_LIB/node/manifests.sh"
 . "$STEP_LIB/node/node.sh"
 
@@ -66,6 +67,7 @@ serves_again() { own_member_serves && { [ "$ROLE" = etcd ] || control_plane_heal
 trap finish EXIT
 receive_files
 . /run/kubeadm-ha/defragment.conf
+hold_restart_lock
 require_other_members
 compact_to "$REVISION"
 require_room_for_copy

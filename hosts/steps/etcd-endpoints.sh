@@ -8,6 +8,7 @@ set -euo pipefail
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/etcd/condition.sh"
+. "$STEP_LIB/etcd/restart-lock.sh"
 . "$STEP_LIB/node/control-plane-containers.sh"
 . "$STEP_LIB/node/manifests.sh"
 . "$STEP_LIB/node/node.sh"
@@ -79,6 +80,7 @@ if [ "$(endpoints_in_use | sort)" = "$(sort "$wanted_endpoints")" ]; then
 fi
 amend_manifest kube-apiserver sed "s|^\( *- --etcd-servers=\).*|\1$(paste -sd , "$wanted_endpoints")|"
 inspect_wanted_files
+hold_restart_lock
 refuse_unsafe_change
 update_kubeadm_config
 say "restarts its API server with the etcd endpoints $(paste -sd ' ' "$wanted_endpoints")"

@@ -4,11 +4,13 @@ set -euo pipefail
 . "$STEP_LIB/etcd/etcd.sh"
 . "$STEP_LIB/etcd/external-member.sh"
 . "$STEP_LIB/etcd/leadership.sh"
+. "$STEP_LIB/etcd/restart-lock.sh"
 . /etc/kubeadm-ha/host.conf
 
 if [ -e "$removed_member_marker" ] || is_removed_member; then
   say "etcd has removed its member already" # this step was interrupted, and a removed member answers nobody
 elif is_member; then
+  hold_restart_lock
   refuse_loss_of_quorum
   move_leadership_away || die "etcd's leadership could not be handed over"
   say "leaves etcd"

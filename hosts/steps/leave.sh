@@ -15,6 +15,7 @@ set -euo pipefail
 if [ "$ROLE" != worker ]; then
   . "$STEP_LIB/etcd/etcd.sh"
   . "$STEP_LIB/etcd/leadership.sh"
+  . "$STEP_LIB/etcd/restart-lock.sh"
   . "$STEP_LIB/node/control-plane-containers.sh"
 fi
 
@@ -76,6 +77,7 @@ if [ "$ROLE" = worker ] && [ -n "$before" ] && ! kubelet_works; then
 else
   drain_node
 fi
+if [ "$ROLE" = master ]; then hold_restart_lock; fi
 if has_etcd_member; then refuse_loss_of_quorum; fi # a drain may take hours
 end_api_server
 if has_etcd_member; then

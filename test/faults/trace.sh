@@ -34,7 +34,7 @@ while read -r trace_line; do trace_armed[$trace_line]=1; done <"$trace_folder/ar
 
 trace_point() {
   local point="$trace_step|${BASH_SOURCE[1]##*/}|${FUNCNAME[1]}|${1//$'\n'/ }"
-  [[ " ${FUNCNAME[*]} " != *" guard_api_server "* ]] || return 0 # runs in parallel with the step
+  [[ " ${FUNCNAME[*]} " != *" "@(guard_api_server|renew_restart_lock)" "* ]] || return 0 # they run in parallel with the step
   [ -z "${trace_seen[$point]:-}" ] || return 0
   trace_seen[$point]=1
   { printf '%s\n' "$point" >>"$trace_folder/trace"; } 2>/dev/null || return 0

@@ -13,6 +13,7 @@ readonly lib_adoption=1
 . "$STEP_LIB/core/comparison.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/wait.sh"
+. "$STEP_LIB/etcd/restart-lock.sh"
 . "$STEP_LIB/node/control-plane-containers.sh"
 . "$STEP_LIB/node/kubeconfigs.sh"
 . "$STEP_LIB/node/manifests.sh"
@@ -148,6 +149,7 @@ add_arguments() {
   amend_manifest kube-apiserver with_missing_arguments
   ! cmp -s "$wanted_manifests/kube-apiserver.yaml" "$api_server_manifest" || return 0
   copy kube-apiserver.yaml cat "$api_server_manifest"
+  hold_restart_lock
   say "restarts its API server"
   replace_single_pod kube-apiserver "the arguments for its shutdown" "$(see_log kube-apiserver)" replace_api_server
 }

@@ -7,6 +7,7 @@ readonly lib_restart=1
 . "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/etcd/etcd.sh"
 . "$STEP_LIB/etcd/leadership.sh"
+. "$STEP_LIB/etcd/restart-lock.sh"
 . "$STEP_LIB/node/backup-files.sh"
 . "$STEP_LIB/node/control-plane-containers.sh"
 . "$STEP_LIB/node/kubectl.sh"
@@ -15,6 +16,7 @@ readonly lib_restart=1
 # Refuses to continue if another master is unhealthy, because the others must do this master's work meanwhile.
 refuse_while_others_are_ill() {
   local ill
+  hold_restart_lock
   [ "$ETCD" != stacked ] || (refuse_while_other_members_are_dead) || exit 1
   waiting_until "the other masters are Ready" within 120 others_ready || {
     ill=$(other_masters | sed -n 's/ \(False\|Unknown\)$//p' | paste -sd ' ')

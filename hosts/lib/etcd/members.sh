@@ -7,6 +7,7 @@ readonly lib_members=1
 . "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/etcd/condition.sh"
 . "$STEP_LIB/etcd/etcdctl.sh"
+. "$STEP_LIB/etcd/restart-lock.sh"
 
 # Prints a line for each member: "ID NAME voter|learner PEER-URL CLIENT-URLS". A member that was added but never started
 # has its ID for a name, and "-" for client URLs. Fails without a quorum.
@@ -82,6 +83,7 @@ refuse_dead_member() {
 
 # refuse_unsafe_restart [EXCEPT]: the other members must do this one's work while it restarts.
 refuse_unsafe_restart() {
+  hold_restart_lock
   await_healthy_members 60 "$@" || die "the etcd member of $(voter_names dead "$@") does not answer, and this host's would be down as well" \
     "$(bring_back "$(voter_names dead "$@")"); $then_repeat"
 }

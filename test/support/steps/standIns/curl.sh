@@ -33,6 +33,17 @@ case $url in
     member_runs "$HOST" || reply curl-refused
     if has_quorum; then reply metrics; else reply metrics-without-leader; fi
     ;;
+  # Steps run one at a time here, so the lock is always free. test/programs/restartLock.test.ts has several, and a real etcd.
+  # Source: etcd, api/etcdserverpb/rpc.proto
+  *:2379/v3/cluster/member/list)
+    member_runs "$name" || reply curl-refused
+    for member in "$cluster"/members/*; do echo "{\"clientURLs\":[\"https://${addresses[${member##*/}]}:2379\"]}"; done
+    ;;
+  *:2379/v3/lease/* | *:2379/v3/kv/txn)
+    member_runs "$name" || reply curl-refused
+    { member_serves "$name" && [ ! -e "$cluster/alarm" ]; } || reply curl-error
+    if [[ $url == */txn ]]; then echo '{"succeeded":true}'; else echo '{"ID":"1"}'; fi
+    ;;
   *:2379/v3/maintenance/transfer-leadership)
     option data && about_url "//${address%.*}.${value//[^0-9]/}:"
     member_serves "$name" || reply curl-error
