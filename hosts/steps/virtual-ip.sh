@@ -46,7 +46,7 @@ refuse_second_holder() {
   ! within 8 has_address "$address" || {
     run systemctl disable --now kubeadm-ha-virtual-ip
     die "this load balancer receives no VRRP packets from the one that has the virtual IP address $address" \
-      "allow IP protocol 112 between the load balancers, then run 'pulumi up' again"
+      "allow IP protocol 112 between the load balancers; 'npx kubeadm-ha check' tells whether another program holds the address there. Then run 'pulumi up' again"
   }
 }
 

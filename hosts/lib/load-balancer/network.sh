@@ -4,6 +4,7 @@
 [[ -v lib_load_balancer_network ]] && return
 readonly lib_load_balancer_network=1
 . "$STEP_LIB/core/finding.sh"
+. "$STEP_LIB/load-balancer/virtual-ip.sh"
 
 # check_network ADDRESS INTERFACE OWN-ADDRESS PEER…: the host can have ADDRESS on that interface if all are in one network, and
 # the network lets hosts announce addresses. INTERFACE may be empty: the one with OWN-ADDRESS.
@@ -19,6 +20,9 @@ check_network() {
   for peer in "${@:4}"; do
     is_near "$peer" "$own" || finding red "the load balancer at $peer is in a different network than this one, $3" "use load balancers in one network"
   done
+  ! has_address "$1" || grep -qsF " $1/32 dev " "$keepalived_conf" \
+    || finding red "this host has the virtual IP address $1 already, but not from this cluster" \
+      "stop and disable what holds it, such as the keepalived or kube-vip of a former cluster, or set virtualIp.address to an unused address"
   cloud=$(cloud)
   [ -z "$cloud" ] || finding red "this host runs in $cloud, whose networks do not let hosts move an IP address" \
     "use a load balancer of $cloud: set 'endpoint' to its address, and remove virtualIp"

@@ -6,6 +6,7 @@ const world = `
     ip() {
       case "$*" in
         *"show to 192.0.2.9") echo "2: eth0 inet 192.0.2.9/24 scope global eth0" ;;
+        *"show to 192.0.2.101") echo "2: eth0 inet 192.0.2.101/32 scope global eth0" ;;
         *"get 192.0.2."*) echo "\${*: -1} dev eth0 src 192.0.2.9" ;;
         *get*198*) echo "\${*: -1} via 192.0.2.1 dev eth0 src 192.0.2.9" ;;
         *get*) return 2 ;; # there is no route
@@ -40,6 +41,12 @@ describe("network of a virtual IP address", () => {
             found("192.0.2.100 '' 192.0.2.8"),
             /^red\tno network interface of this host has the address 192\.0/,
         );
+    });
+
+    it("is refused if the host has the address from another program", () => {
+        assert.match(found("192.0.2.101 '' 192.0.2.9"), /^red\tthis host has .* already, but not from this cluster/);
+        host.write("etc/kubeadm-ha/keepalived.conf", "        192.0.2.101/32 dev eth0\n");
+        assert.equal(found("192.0.2.101 '' 192.0.2.9"), "");
     });
 
     // Source: systemd, src/basic/virt.c (AWS, Google Cloud); cloud-init, tools/ds-identify (Azure)
