@@ -245,6 +245,29 @@ describe("application ports, with a real nginx", () => {
         }
     });
 
+    it("are checked without a connection that the application sees", async () => {
+        let connections = 0;
+        const application = (await listen("w6", addressOf("w6"), nodePort)).on("connection", () => connections++);
+        nodes.set("w6", application);
+        await up(["w6"]);
+        await eventually(() => host.read("run/kubeadm-ha-forward/answering").includes(addressOf("w6")), true);
+        for (let round = 0; round < 5; round++) {
+            assert.match(await withLibrary("working_servers"), /w6\/active/);
+        }
+        // On a busy machine, the handshake may end before the reset.
+        assert.ok(connections <= 1, `${connections} connections`);
+    });
+
+    it("get a node back whose name did not resolve when nginx started", async () => {
+        await up(["w6"]);
+        await eventually(request, "w6");
+        await withLibrary(`lock_forwarding
+            sed -i '/# w6/d' "$forward_state/running.conf"
+            kill -HUP "$(forward_process)"
+            sleep 0.5`);
+        await eventually(request, "w6");
+    });
+
     it("are closed without the setting, and have never reloaded the nginx of the API", async () => {
         await up(["w5"], []);
         await eventually(request, "failed");

@@ -8,6 +8,7 @@ readonly lib_forward=1
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/load-balancer/nginx.sh"
+. "$STEP_LIB/load-balancer/probe.sh"
 
 readonly forward_service=kubeadm-ha-load-balancer-forward
 readonly forward_unit=/etc/systemd/system/$forward_service.service
@@ -39,18 +40,6 @@ forwarded_servers() {
     $1 == "server" && $3 ~ /^max_fails/ { print port, $2, $5, ($6 == "drained" || index(standby, " " $5 " ") ? "standby" : "active") }' "$forward_conf"
   cat "$forward_state"/leaving/* 2>/dev/null || true
 }
-
-# answering_among ADDRESSES: prints those that accept a connection within a second. kube-proxy drops the packets to a NodePort
-# with `externalTrafficPolicy: Local` if the node has no pod for it.
-answering_among() (
-  for address in $1; do
-    node=${address%:*}
-    { true <>"/dev/tcp/${node//[][]/}/${address##*:}" && echo "$address"; } &
-  done
-  sleep 1
-  # shellcheck disable=SC2046  # one word for each
-  kill -KILL $(jobs -rp) || true
-) 2>/dev/null
 
 forwarded_addresses() { forwarded_servers | cut -d' ' -f2 | sort -u; }
 
@@ -94,11 +83,20 @@ write_forward_conf() {
     && mv -f "$forward_state/next.conf" "$forward_state/running.conf"
 }
 
+# Its name did not resolve when nginx read the file.
+misses_answering_node() {
+  local server_address
+  for server_address in $(state_words answering); do
+    if grep -qF "server $server_address " "$forward_state/loaded" && ! grep -qF "server $server_address " "$forward_state/running.conf"; then return; fi
+  done
+  return 1
+}
+
 # Returns when nginx uses the present ranks. Open connections stay.
 reload_forwarding() (
   nginx_service=$forward_service
   lock_forwarding
-  ! ranked_forward_conf | cmp -s - "$forward_state/loaded" || exit 0
+  ! ranked_forward_conf | cmp -s - "$forward_state/loaded" || misses_answering_node || exit 0
   rm -f "$forward_state/loaded"
   workers=$(nginx_workers)
   # Until nginx has workers, the signal would end it.

@@ -13,6 +13,7 @@ export DEBIAN_FRONTEND=noninteractive
 readonly own_lists=/etc/apt/sources.list.d/kubeadm-ha
 readonly package_tool=apt-get
 readonly nginx_packages=(nginx-light libnginx-mod-stream)
+readonly perl_packages=(perl-base)
 readonly kubelet_environments=(/etc/default/kubelet)
 
 package_of_tool() {

@@ -9,6 +9,7 @@ readonly lib_dnf=1
 readonly package_tool=dnf
 # Source: openela-main/nginx, SPECS/nginx.spec
 readonly nginx_packages=(nginx nginx-mod-stream)
+readonly perl_packages=(perl-interpreter perl-Socket)
 # The first is that of a bundle. Source: kubernetes/release, cmd/krel/templates/latest/kubelet/kubelet.spec
 readonly kubelet_environments=(/etc/default/kubelet /etc/sysconfig/kubelet)
 

@@ -2,6 +2,7 @@
 # The package manager of this host, chosen by os-release(5). apt.sh and dnf.sh both have:
 #   package_tool                          the program that a user would call
 #   nginx_packages                        nginx with its stream module
+#   perl_packages                         Perl with its module Socket
 #   kubelet_environments                  files from which kubelet gets KUBELET_EXTRA_ARGS
 #   package_of_tool PROGRAM               prints the name of its package
 #   missing_system_packages               prints what a node lacks besides programs: CAs, kernel modules
