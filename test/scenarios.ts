@@ -87,6 +87,8 @@ export const scenarios: Record<string, string> = {
         "A Deployment that starts slowly and has no disruption budget, in an upgrade, a round of reboots and the replacement of both workers. A network agent that does not return, and a webhook that refuses it",
     threeMachines:
         "[Three masters serve an application](serve-an-application.md) through Traefik and a virtual IP address: an upgrade, a round of reboots, a worker that joins and leaves, and a power cut on each machine",
+    badDays:
+        "Three masters forward SSH: probes, a dead nginx on the holder of the address, two `repair` commands at once, and a master that is cut off",
     repair: "Deleted Nodes, changed files, a damaged etcd member, a new address, and runs that are taken back",
     editsByHand: "etcd's folder is moved and a key is added by hand on the only master. Later runs lose neither",
     paused: "An upgrade with a new setting passes a worker that is off and a paused pool, and both catch up under an application",

@@ -73,9 +73,11 @@ follow_firewall load-balancer
 enable_stream_module
 { has_stream_module && [ ! -e "$no_web_server" ]; } || install_nginx
 command -v curl >/dev/null || install_service_packages curl
+[ -z "${FORWARDED_PORTS:-}" ] || perl -MSocket -e '' 2>/dev/null || install_service_packages "${perl_packages[@]}"
 
 write_nginx_unit kubeadm-ha-load-balancer "Kubernetes API servers" nginx.sh write_running_conf "$running_conf"
 
+# It also closes connections. systemd adds up the capabilities.
 write_unit kubeadm-ha-health-check <<UNIT
 [Unit]
 Description=Health check of the Kubernetes API servers behind the load balancer (kubeadm-ha)
@@ -88,6 +90,7 @@ ExecStart=/usr/local/lib/kubeadm-ha/health-check
 Restart=always
 RestartSec=1
 $(nginx_sandbox)
+CapabilityBoundingSet=CAP_NET_ADMIN
 
 [Install]
 WantedBy=kubeadm-ha-load-balancer.service

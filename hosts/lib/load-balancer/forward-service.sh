@@ -27,8 +27,9 @@ start_forwarding() {
   (lock_forwarding && keep_leaving_nodes "$1" && mv -f "$forward_conf.new" "$forward_conf")
   write_nginx_unit "$forward_service" "application ports" forward.sh write_forward_conf "$forward_state/running.conf"
   run systemctl daemon-reload
-  run systemctl enable --now "$forward_service" || die "$forward_service does not start" "$(see_journal "$forward_service")"
+  run systemctl start "$forward_service" || die "$forward_service does not start" "$(see_journal "$forward_service")"
   require_forwarding
+  run systemctl enable "$forward_service" # last, because check-load-balancer then expects it to run
 }
 
 # keep_leaving_nodes NEW-FILE: a node that leaves is drained at the end of the run, and may have the only pods until then. The

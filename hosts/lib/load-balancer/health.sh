@@ -11,6 +11,8 @@ readonly failures_to_go_down=2
 # So a backend that goes down again within relapse_seconds must then be ready for twice as many seconds as the last
 # time. The time stays short if only one other backend is up, because that may be the next to go down.
 readonly relapse_seconds=600 longest_trial=64 longest_trial_of_two=4
+# Longer than a hitch of the network, and far shorter than the 50 s after which a Node without a heartbeat is NotReady.
+readonly seconds_of_silence=8
 
 declare -A failures=() successes=() trial=() went_down_at=()
 
