@@ -23,7 +23,7 @@ require (
 	github.com/charmbracelet/bubbles v1.0.0 // indirect
 	github.com/charmbracelet/bubbletea v1.3.10 // indirect
 	github.com/charmbracelet/colorprofile v0.4.3 // indirect
-	github.com/charmbracelet/lipgloss v1.1.0 // indirect
+	github.com/charmbracelet/lipgloss v1.1.1-0.20250404203927-76690c660834 // indirect
 	github.com/charmbracelet/x/ansi v0.11.9 // indirect
 	github.com/charmbracelet/x/cellbuf v0.0.15 // indirect
 	github.com/charmbracelet/x/term v0.2.2 // indirect
@@ -128,6 +128,10 @@ require (
 	lukechampine.com/frand v1.5.1 // indirect
 )
 
+exclude github.com/go-logr/logr v1.4.4
+
+exclude go.yaml.in/yaml/v3 v3.0.5
+
 exclude (
 	golang.org/x/net v0.59.0
 	golang.org/x/net v0.60.0
@@ -160,7 +164,3 @@ exclude (
 )
 
 exclude google.golang.org/protobuf v1.36.12
-
-exclude github.com/go-logr/logr v1.4.4
-
-exclude go.yaml.in/yaml/v3 v3.0.5

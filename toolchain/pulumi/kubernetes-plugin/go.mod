@@ -39,7 +39,7 @@ require (
 	github.com/charmbracelet/bubbles v1.0.0 // indirect
 	github.com/charmbracelet/bubbletea v1.3.10 // indirect
 	github.com/charmbracelet/colorprofile v0.4.3 // indirect
-	github.com/charmbracelet/lipgloss v1.1.0 // indirect
+	github.com/charmbracelet/lipgloss v1.1.1-0.20250404203927-76690c660834 // indirect
 	github.com/charmbracelet/x/ansi v0.11.9 // indirect
 	github.com/charmbracelet/x/cellbuf v0.0.15 // indirect
 	github.com/charmbracelet/x/term v0.2.2 // indirect
@@ -262,6 +262,12 @@ replace k8s.io/component-base => k8s.io/component-base v0.37.2
 
 replace k8s.io/kubectl => k8s.io/kubectl v0.37.2
 
+replace k8s.io/streaming => k8s.io/streaming v0.37.2
+
+exclude github.com/go-openapi/swag/pools v0.29.2
+
+exclude k8s.io/streaming v0.37.2
+
 exclude github.com/djherbis/times v1.6.0
 
 exclude github.com/felixge/httpsnoop v1.1.0
@@ -405,9 +411,3 @@ exclude (
 	k8s.io/kubectl v0.33.3
 	k8s.io/kubectl v0.35.1
 )
-
-replace k8s.io/streaming => k8s.io/streaming v0.37.2
-
-exclude github.com/go-openapi/swag/pools v0.29.2
-
-exclude k8s.io/streaming v0.37.2
