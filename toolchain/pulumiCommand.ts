@@ -2,7 +2,7 @@ import { type SpawnSyncReturns, spawn } from "node:child_process";
 import { endOrphans, startedFor } from "../cli/stack/orphans";
 import { pulumiSync } from "../cli/stack/pulumiSync";
 import { projectFolder } from "./projectState";
-import { keepCompileCache, withTemporaryFolder } from "./temporaryFolder";
+import { temporaryVariables, withTemporaryFolder } from "./temporaryFolder";
 
 /** The stack of the lab. */
 export const devStack = "dev";
@@ -65,12 +65,11 @@ export function selectDevStackIfThere(environment: NodeJS.ProcessEnv): boolean {
  * itself. Also ends the plugins that a killed CLI has left.
  */
 export function runPulumi(args: string[], environment: NodeJS.ProcessEnv): Promise<number> {
-    const run = (TMPDIR: string) =>
+    const run = (folder: string) =>
         new Promise<number>((resolve, reject) => {
             const leaveToPulumi = () => {};
             process.on("SIGINT", leaveToPulumi);
-            keepCompileCache(TMPDIR);
-            const env = { ...environment, TMPDIR, [startedFor]: projectFolder };
+            const env = { ...environment, ...temporaryVariables(folder), [startedFor]: projectFolder };
             const child = spawn("pulumi", args, { cwd: projectFolder, env, stdio: "inherit" });
             process.on("SIGTERM", () => child.kill("SIGTERM"));
             child.on("error", reject);

@@ -1,6 +1,6 @@
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from "node:fs";
+import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 
 const ownName = /^kubeadm-ha-run-(\d+)-/;
 
@@ -24,11 +24,9 @@ export async function withTemporaryFolder<T>(use: (folder: string) => Promise<T>
     }
 }
 
-/** tsx keeps compiled files in TMPDIR. With this, a program whose TMPDIR is a new folder uses those of earlier runs. */
-export function keepCompileCache(folder: string, parent = tmpdir()): void {
-    const name = `tsx-${process.geteuid?.()}`;
-    mkdirSync(join(parent, name), { recursive: true });
-    symlinkSync(join(parent, name), join(folder, name));
+/** The variables for a program that uses this folder. package/loadTypeScript.js keeps what tsx has compiled in the parent. */
+export function temporaryVariables(folder: string): NodeJS.ProcessEnv {
+    return { TMPDIR: folder, KUBEADM_HA_LASTING_TMPDIR: dirname(folder) };
 }
 
 function isAlive(pid: number): boolean {

@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { keepCompileCache, withTemporaryFolder } from "../../../toolchain/temporaryFolder";
+import { temporaryVariables, withTemporaryFolder } from "../../../toolchain/temporaryFolder";
 
 describe("temporary folder", () => {
     let parent: string;
@@ -36,13 +36,15 @@ describe("temporary folder", () => {
     });
 
     it("can leave what tsx has compiled for the next run", async () => {
-        await withTemporaryFolder(async (TMPDIR) => {
-            keepCompileCache(TMPDIR, parent);
-            spawnSync(process.execPath, ["--require=tsx/cjs", require.resolve("../../../toolchain/duration")], {
-                env: { TMPDIR },
-            });
+        await withTemporaryFolder(async (folder) => {
+            const script = `require("./toolchain/duration"), os.tmpdir()`;
+            const args = ["--require=./package/loadTypeScript.js", "--print", script];
+            assert.equal(
+                `${spawnSync(process.execPath, args, { env: temporaryVariables(folder) }).stdout}`.trim(),
+                folder,
+            );
         }, parent);
         const [cache, ...others] = readdirSync(parent);
-        assert.deepEqual([readdirSync(join(parent, cache)).length, others], [1, []]);
+        assert.deepEqual([readdirSync(join(parent, cache)).length > 0, others], [true, []]);
     });
 });
