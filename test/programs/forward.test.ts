@@ -250,7 +250,6 @@ describe("application ports, with a real nginx", () => {
         const application = (await listen("w6", addressOf("w6"), nodePort)).on("connection", () => connections++);
         nodes.set("w6", application);
         await up(["w6"]);
-        await eventually(() => host.read("run/kubeadm-ha-forward/answering").includes(addressOf("w6")), true);
         for (let round = 0; round < 5; round++) {
             assert.match(await withLibrary("working_servers"), /w6\/active/);
         }

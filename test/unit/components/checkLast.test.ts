@@ -55,10 +55,7 @@ describe("the last check of a run", () => {
         await assert.rejects(check({ w3: joined }, { mustWork: [] }), /in vain for the report of a master/);
     });
 
-    it("only warns if Commands can use the login key and the program cannot, unless a node is replaced", async () => {
-        await check({ all: "refuse" }, {});
-        await assert.rejects(check({ all: "refuse" }, { leaving: ["w1"] }), /no node was drained/);
-    });
+    it("fails if all hosts refuse its login", () => assert.rejects(check({ all: "refuse" }, {}), /allows no login/));
 
     it("needs no API server if the run has restarted nothing", () =>
         check({ w3: joined, m3: joined }, { mustWork: [] }));
