@@ -1,6 +1,6 @@
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { initConfiguration } from "../../components/hostFiles/kubeadmConfiguration";
 import { planCluster } from "../../config/clusterPlan";
 import { readManifest } from "../../config/files/readManifest";
@@ -34,16 +34,18 @@ describe("YAML in the real kubectl and kubeadm", () => {
         }
     });
 
-    it("is read by kubectl as by this program, for text that looks like another type", () => {
-        const words = fc.sample(lookAlike, { seed: 1, numRuns: 3000 }).filter((word) => !/^-$|:$|inf|nan/i.test(word));
+    it("is read by kubectl as by this program, for text that looks like another type", async () => {
+        const words = (await fc.sample(lookAlike, { seed: 1, numRuns: 3000 })).filter(
+            (word) => !/^-$|:$|inf|nan/i.test(word),
+        );
         const text = manifestWith(words.map((word) => `\n- ${word}`).join(""));
         // As JSON, in which -0 is 0.
         const [{ value }] = readManifest({ text, source: "the text" });
         assert.equal(JSON.stringify(value, null, 1), JSON.stringify(valueInKubectl(text), null, 1));
     });
 
-    it("has the written text for kubectl", () => {
-        const value = fc.sample(awkwardText, { seed: 1, numRuns: 3000 }).map((text) => ({ [text]: text }));
+    it("has the written text for kubectl", async () => {
+        const value = (await fc.sample(awkwardText, { seed: 1, numRuns: 3000 })).map((text) => ({ [text]: text }));
         const object = { apiVersion: "example.com/v1", kind: "Sample", metadata: { name: "a" }, value };
         assert.deepEqual(valueInKubectl(writeYaml(object, { lineWidth: 0 })), value);
     });

@@ -36,7 +36,7 @@ const command = new Command("npm run test:stories --")
 async function main() {
     const options = command.parse().opts();
     await provideFor(select("integration", ["stories"]));
-    const chosen = [...choose(options)];
+    const chosen = await Array.fromAsync(choose(options));
     if (chosen.length === 0) {
         throw new Error(
             `No story matches --only. It is tried on those that --from and --count choose, or with --record on the edits.`,
@@ -61,7 +61,7 @@ async function main() {
     return failed === 0 ? 0 : 1;
 }
 
-function* choose({ story, record, only = /./, from, count, seed, shrink }) {
+async function* choose({ story, record, only = /./, from, count, seed, shrink }) {
     if (story) {
         yield ["The story", (players) => players.play(story)];
     } else if (record) {
@@ -73,7 +73,7 @@ function* choose({ story, record, only = /./, from, count, seed, shrink }) {
         }
     } else {
         for (let number = from; number < from + count; number++) {
-            const generated = generate(seed, number);
+            const generated = await generate(seed, number);
             if (only.test(generated.map(inWords).join(" "))) {
                 yield [
                     `Story ${number}`,

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { errorIn } from "./invariants";
 import { openFaults } from "./knownFaults";
 import type { Outcome } from "./player";
@@ -18,8 +18,8 @@ const parametersOf = (seed: number, number: number) => ({
     unbiased: true,
 });
 
-export function generate(seed: number, number: number): Story {
-    return fc.sample(storiesNumbered(number), parametersOf(seed, number))[0];
+export async function generate(seed: number, number: number): Promise<Story> {
+    return (await fc.sample(storiesNumbered(number), parametersOf(seed, number)))[0];
 }
 
 /** Plays a generated story. If it has a new fault, returns the shortest story with such a fault. */
@@ -39,11 +39,8 @@ export async function playAndShrink(players: Players, seed: number, number: numb
         }
         return !kindsOf(played.get(key)).some((kind) => kindsOf(first).includes(kind));
     };
-    const result = await fc.check(
-        fc.asyncProperty(storiesNumbered(number), keepsInvariants),
-        parametersOf(seed, number),
-    );
-    const shortest = played.get(JSON.stringify(result.counterexample?.[0] ?? generate(seed, number)));
+    const result = await fc.check(fc.property(storiesNumbered(number), keepsInvariants), parametersOf(seed, number));
+    const shortest = played.get(JSON.stringify(result.counterexample?.[0] ?? (await generate(seed, number))));
     if (!shortest) {
         throw result.errorInstance;
     }

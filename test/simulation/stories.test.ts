@@ -2,7 +2,7 @@ import { strict as assert } from "node:assert";
 import { mendedFaults, openFaults } from "./knownFaults";
 import type { Outcome } from "./player";
 import { Players } from "./players";
-import { generate, knownAs, newFaults, playAndShrink, report } from "./search";
+import { knownAs, newFaults, playAndShrink, report } from "./search";
 import { inWords, noCache } from "./stories";
 
 const seed = 1;
@@ -64,7 +64,7 @@ describe("stories on a simulated cluster", function () {
     }
 
     for (const number of sample) {
-        it(`show no new fault: ${generate(seed, number).map(inWords).join(" ")}`, () =>
+        it(`show no new fault: story ${number}`, () =>
             check(number, hasItsTrouble, "The edit has other moments now. Run: npm run test:stories -- --record"));
     }
 });

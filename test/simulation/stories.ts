@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { goldenFolder } from "../support/golden";
 import { edits, runsBefore, savedFile, takeBack } from "./edits";
 

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { external, stacked } from "../support/steps/configs";
 import { type Change, History } from "../support/steps/history";
 import { stackedCluster, threeMembers } from "../support/steps/situations";
@@ -16,7 +16,7 @@ describe("a random sequence of added, removed and lost hosts, with interruptions
     for (const { name, given, configure, hosts } of topologies) {
         it(`keeps the invariants with ${name}`, () =>
             fc.assert(
-                fc.asyncProperty(sequences(hosts), async (changes) => {
+                fc.property(sequences(hosts), async (changes) => {
                     const history = new History(await given(), configure, hosts);
                     for (const change of changes) {
                         await history.apply(change);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const words = "y Y yes No ON off n true False null ~ << = .inf -.INF .nan --- ... 2026-01-02 1:30 0400 1_000".split(
     " ",

@@ -1,7 +1,7 @@
 import { strict as assert } from "node:assert";
 import { mock } from "node:test";
 import timers from "node:timers/promises";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { inBatches } from "../../../components/nodes/rollout";
 import { RolloutWaits } from "../../../components/workloads/rolloutWaits";
 import { WorkloadWatch } from "../../../components/workloads/workloadWatch";
@@ -154,7 +154,7 @@ describe("a rollout", () => {
     it("ends without an outage, whatever the placement, the size of a batch and the speed of the steps", () => {
         const worker = fc.record({ pods: fc.stringMatching(/^[abc]{0,3}$/), ticks: fc.nat(30) });
         const workers = fc.array(worker, { minLength: 2, maxLength: 6 });
-        const property = fc.asyncProperty(workers, fc.integer({ min: 1, max: 6 }), async (all, size) => {
+        const property = fc.property(workers, fc.integer({ min: 1, max: 6 }), async (all, size) => {
             start(Object.fromEntries(all.map(({ pods }, index) => [`w${index}`, pods])));
             await up(size, { ticksOf: (name) => all[name[1]].ticks });
             const down = [...cluster.outages].filter((name) => cluster.replicas[name] > 1);

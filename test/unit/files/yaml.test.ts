@@ -1,5 +1,5 @@
 import { strict as assert } from "node:assert";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { stringify } from "yaml";
 import { workerJoinConfiguration } from "../../../components/hostFiles/kubeadmConfiguration";
 import { planCluster } from "../../../config/clusterPlan";
@@ -16,7 +16,7 @@ describe("YAML for Kubernetes", () => {
             const tree = { list: [{ value: text }, text], keys: { [text]: 1 }, last: text };
             assert.deepEqual(read(writeYaml(tree, { lineWidth })), tree);
         });
-        fc.assert(keepsText, { seed: 1, numRuns: 1500 });
+        return fc.assert(keepsText, { seed: 1, numRuns: 1500 });
     });
 
     it("has quotes around a taint's value that kubeadm would read as another type", () => {
