@@ -12,6 +12,14 @@ export function hasClaimsOfPods(object: Partial<KubernetesObject>): boolean {
     return object.kind === "StatefulSet" && hasVolumes(object);
 }
 
+/** For a chart whose next revision is not known. */
+export function unknownScaleRefusal(live: KubernetesObject, { message }: Error): string | undefined {
+    const deletes = valueAt(live, ["spec", "persistentVolumeClaimRetentionPolicy", "whenScaled"]) === "Delete";
+    return deletes && hasClaimsOfPods(live)
+        ? `The ${titleOf(live)} is not changed, because fewer replicas would delete claims, and its chart cannot be rendered (${message}). Correct the chart, or set whenScaled: Retain with 'kubectl edit'. Then run 'pulumi up' again.`
+        : undefined;
+}
+
 /**
  * Says why an update must not be applied, if it would delete claims. The user agrees by scaling the StatefulSet first.
  * @param former the object as it was last applied

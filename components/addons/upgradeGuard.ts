@@ -8,7 +8,7 @@ import { dataAmong, type ReleaseName, recordedData } from "./helmRelease";
 import { stayNotice } from "./holdsData";
 import { identitiesOf, readObjects, titleOf } from "./liveObject";
 import type { ReleaseInputs } from "./renderChart";
-import { hasClaimsOfPods, scaleRefusal } from "./scaleGuard";
+import { hasClaimsOfPods, scaleRefusal, unknownScaleRefusal } from "./scaleGuard";
 
 /** Marks a keep policy that is only for one upgrade. It remains if the upgrade fails. */
 const temporary = "kubeadm-ha/kept-for-upgrade";
@@ -53,12 +53,11 @@ export class UpgradeGuard {
         if (unprotected.length === 0 && !live.some(hasClaimsOfPods)) {
             return;
         }
-        const next = await this.render(inputs).then(
-            (objects) => dataAmong(objects, inputs.namespace),
-            () => this.data, // the policy protects the objects, and Helm reports a broken chart
+        const refusals = await this.render(inputs).then(
+            (objects) => this.refusalsOf(inputs, live, dataAmong(objects, inputs.namespace)),
+            // The policy protects the objects themselves, and Helm reports a broken chart.
+            (error: Error) => live.flatMap((object) => unknownScaleRefusal(object, error) ?? []),
         );
-        const losses = lossesOfUpgrade(live, next);
-        const refusals = losses.length > 0 ? [upgradeRefusal(inputs, losses)] : this.scaleRefusals(live, next);
         if (refusals.length > 0) {
             throw new pulumi.RunError(refusals.join("\n"));
         }
@@ -82,7 +81,11 @@ export class UpgradeGuard {
         }
     }
 
-    private scaleRefusals(live: KubernetesObject[], next: KubernetesObject[]): string[] {
+    private refusalsOf(release: ReleaseName, live: KubernetesObject[], next: KubernetesObject[]): string[] {
+        const losses = lossesOfUpgrade(live, next);
+        if (losses.length > 0) {
+            return [upgradeRefusal(release, losses)];
+        }
         return live.flatMap((object) => {
             const [former, wanted] = [this.data, next].map((all) =>
                 all.find((one) => titleOf(one) === titleOf(object)),

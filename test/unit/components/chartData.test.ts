@@ -124,6 +124,10 @@ describe("upgrading a chart", () => {
         assert.match(await refusal(set(2), set(2), set(undefined)), /claims of database-1\./);
         assert.match(await refusal(set(2, "Retain"), set(2, "Retain"), set(1)), /claims of database-1\./);
         assert.match(await refusal(set(2), set(2), set(2, "Delete", { ordinals: { start: 1 } })), /of database-0\./);
+        const broken = new UpgradeGuard(masterWith({ deployed: [set(2)] }, [set(2)]), () =>
+            Promise.reject(new Error("x")),
+        );
+        await assert.rejects(broken.before(release), /its chart cannot be rendered \(x\)/);
         for (const objects of [
             [set(3), set(1), set(1)],
             [set(3), set(3), set(4)],
