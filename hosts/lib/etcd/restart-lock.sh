@@ -19,17 +19,19 @@ hold_restart_lock() {
   local lock_urls lock_tls lease holder='' waits_for='' began=$SECONDS silent_since=$SECONDS patience=10
   [ ! -e "$held_lock" ] || return 0
   find_lock_servers || return 0
+  if [ -e "$held_lock.given-up" ]; then patience=0; fi
   until try_restart_lock; do
     if [ -n "$holder" ]; then
-      [ "$holder" = "$waits_for" ] || say "waits for $holder, which restarts a master or an etcd member"
+      [ "$holder" = "$waits_for" ] || say "waits for $holder, which takes a master or an etcd member out of service"
       # With two members, its restart costs the quorum.
       waits_for=$holder silent_since=$SECONDS patience=300
     elif [ $((SECONDS - silent_since)) -ge "$patience" ]; then
       log_line "goes on without the lock for restarts, because etcd accepts no writes"
+      touch "$held_lock.given-up"
       return 0
     fi
     [ $((SECONDS - began)) -lt "$longest_wait_for_lock" ] \
-      || die "$waits_for still restarts a master or an etcd member after $((longest_wait_for_lock / 60)) minutes" "wait until it has ended, $then_repeat"
+      || die "$waits_for still has a master or an etcd member out of service after $((longest_wait_for_lock / 60)) minutes" "wait until it has ended, $then_repeat"
     sleep 2
   done
   renew_restart_lock </dev/null &>/dev/null 9>&- &

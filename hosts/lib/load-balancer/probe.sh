@@ -33,9 +33,9 @@ answering_among() {
     }' $1
 }
 
-# is_silent ADDRESS: a machine that is on accepts a connection or refuses it, however busy its programs are.
+# is_silent IP PORT: a machine that is on accepts a connection or refuses it, however busy its programs are.
 is_silent() {
-  local node=${1%:*} words
-  words=$(LC_ALL=C timeout 1 bash -c ": >/dev/tcp/${node//[][]/}/${1##*:}" 2>&1) && return 1
+  local words
+  words=$(LC_ALL=C timeout 1 bash -c ": >/dev/tcp/$1/$2" 2>&1) && return 1
   [[ -z $words || $words == *'No route to host'* ]]
 }
