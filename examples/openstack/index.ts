@@ -5,7 +5,7 @@ import { KubeadmCluster } from "kubeadm-ha";
 
 const user = "debian";
 
-// The metadata service has the private host key, so only the host itself may reach it, and no pod.
+// The metadata service has the private host key, so only the host may reach it. A pod that needs it must have hostNetwork.
 const bootcmd = [
     "ip rule add priority 100 to 169.254.169.254 iif lo lookup main",
     "ip rule add priority 101 to 169.254.169.254 prohibit",

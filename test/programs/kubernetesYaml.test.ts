@@ -50,11 +50,10 @@ describe("YAML in the real kubectl and kubeadm", () => {
         assert.deepEqual(valueInKubectl(writeYaml(object, { lineWidth: 0 })), value);
     });
 
-    it("has the written taints and arguments for kubeadm", () => {
+    it("has the written taints and arguments for kubeadm", async () => {
         const taints = ["yes", "off", "1_000"].map((value) => ({ key: value, value, effect: "NoSchedule" as const }));
         // kubeadm cannot write these characters again.
-        const extraArgs = fc
-            .sample(awkwardText, { seed: 1, numRuns: 500 })
+        const extraArgs = (await fc.sample(awkwardText, { seed: 1, numRuns: 500 }))
             .filter((text) => !/[\x7f-\x9f\u2028\u2029\ufffe\uffff]/.test(text))
             .map((value, index) => ({ name: `a${index}`, value }));
         const plan = planCluster(smallCluster({ masters: [{ name: "no", host: "192.0.2.11", hostKey, taints }] }));

@@ -45,7 +45,7 @@ describe("the last check of a run", () => {
         Object.assign(console, { log() {}, warn() {} }); // where Pulumi writes without an engine
         const login = (host: string) => ({ connection: { host }, elevation: { how: "root" } });
         const recorded = { hosts: [{ name: "w3", steps, isExcluded }], mustWork };
-        const inputs = { access: { login }, runner: { name: "command" } };
+        const inputs = { access: { login } };
         const done = waitForChangedHosts({ plan, inputs, checked: { previous } }, { recorded });
         return done.finally(() => Object.assign(console, { log: original.log, warn: original.warn }));
     }
