@@ -30,7 +30,9 @@ export function kubectlCommands(verb: string, objects: KubernetesObject[], rest 
         const words = ["kubectl", verb, kind.toLowerCase(), ...names, namespace && `--namespace ${namespace}`, rest];
         return words.filter(Boolean).join(" ");
     };
-    return [...new Set(objects.map(commandFor))];
+    // The deletion of a volume waits for that of its claim, and a Namespace takes its objects along.
+    const rankOf = ({ kind }: KubernetesObject): number => ["PersistentVolume", "Namespace"].indexOf(kind);
+    return [...new Set(objects.toSorted((one, other) => rankOf(one) - rankOf(other)).map(commandFor))];
 }
 
 /** The same, each on a line of its own. */

@@ -2,6 +2,7 @@ import { strict as assert } from "node:assert";
 import { gzipSync } from "node:zlib";
 import { keepPolicy, lossesOfUninstall, lossesOfUpgrade } from "../../../components/addons/chartLosses";
 import { dataAmong, recordedData } from "../../../components/addons/helmRelease";
+import { kubectlCommands } from "../../../components/addons/holdsData";
 import { checkUninstall } from "../../../components/addons/uninstallGuard";
 import { UpgradeGuard } from "../../../components/addons/upgradeGuard";
 import type { AnyMaster } from "../../../components/ssh/anyMaster";
@@ -44,6 +45,12 @@ describe("the data of a chart", () => {
         assert.deepEqual(lossesOfUninstall([keeping], [claim]), []);
         assert.deepEqual(lossesOfUninstall(all, [withMetadata(claim, { deletionTimestamp: "now" })]), []);
         assert.deepEqual(lossesOfUninstall(all, [{ ...database, spec: { volumeClaimTemplates: [{}] } }]), []);
+    });
+
+    it("is deleted in an order in which each command ends", () => {
+        const namespace = { apiVersion: "v1", kind: "Namespace", metadata: { name: "shop" } };
+        const kinds = kubectlCommands("delete", [namespace, volume, claim]).map((command) => command.split(" ")[2]);
+        assert.deepEqual(kinds, ["persistentvolumeclaim", "persistentvolume", "namespace"]);
     });
 
     it("is lost with an upgrade that lacks it, unless the object has the keep policy", () => {
