@@ -59,7 +59,8 @@ describe("three machines on a bad day @long", function () {
         for (const name of edited) {
             await on(name, "echo '# by hand' >>/etc/kubernetes/manifests/kube-scheduler.yaml");
         }
-        const outputs = await Promise.all(edited.map(repair));
+        // Each holds the lock of the stack for a moment, to see that no run is under way.
+        const outputs = await Promise.all([repair("m2"), sleep(5000, "m3").then(repair)]);
         assert.match(outputs.join(), /waits for the step repair on m[23]/);
         const periods = await Promise.all(
             edited.map(async (name) => {
