@@ -99,6 +99,7 @@ const furtherPieces: Record<string, string[]> = {
     ciliumFromFlannel: ["cilium"],
     ciliumWithoutKubeProxy: [previousBundle, "cilium"],
     conformance: [suitePiece],
+    crashingKubelet: [previousBundle],
     externalCa: [previousBundle],
     hosts: [previousBundle],
     loadBalancersOnMasters: [previousBundle],

@@ -41,7 +41,7 @@ upgrade_master() {
   render_upgraded_manifests
   allowed_losses="$(losses_in_stack) $(! goes_back || echo version)"
   inspect_wanted_files
-  drain_node
+  drain_unless_kubelet_fails
   refuse_while_others_are_ill # again, because a drain takes minutes
   if [ -e "$rollback_marker" ] && goes_back; then enable_etcd_downgrade; fi
   replace_control_plane_files manifests "Kubernetes $KUBERNETES_VERSION" \

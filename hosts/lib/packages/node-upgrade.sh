@@ -187,9 +187,18 @@ end_upgrade() {
 
 upgrade_worker() {
   kubeadm_upgrade node
-  drain_node
+  drain_unless_kubelet_fails
   replace_kubelet true
   wait_for_upgraded_node
+}
+
+# Only a kubelet can end pods, so a drain would wait in vain for the one that the way back is to replace.
+drain_unless_kubelet_fails() {
+  if goes_back && ! waiting_until "kubelet is healthy" within 60 steady 5 kubelet_healthy; then
+    say "is not drained, because its kubelet does not run"
+  else
+    drain_node
+  fi
 }
 
 # Each attempt of kubeadm to upgrade a master leaves the previous manifests.
