@@ -1,9 +1,10 @@
 # rehearse-rollback VERSION: fails if this older version of the API server does not start on a copy of the cluster's data, cannot
-# read an object, or does not serve an object or field that a user has written. The file accepted-losses on stdin has the names of
-# those that may be lost. The present version reads the same copy first, so that writes to the cluster do not matter.
+# read an object, or does not serve or use an object or field that a user has written. The file accepted-losses on stdin has the
+# names of those that may be lost. The present version reads the same copy first, so that writes to the cluster do not matter.
 set -euo pipefail
 . /etc/kubeadm-ha/host.conf
 . "$STEP_LIB/control-plane/losses.sh"
+. "$STEP_LIB/control-plane/lost-features.sh"
 . "$STEP_LIB/control-plane/lost-objects.sh"
 . "$STEP_LIB/control-plane/temporary-api-server.sh"
 . "$STEP_LIB/core/comparison.sh"
@@ -99,6 +100,9 @@ read_with_older_version() {
       0 | 4) lost_between "$test_folder"/{present,older}/"$resource" >>"$test_folder/lost" ;;
       *) { unreadable_objects "$test_folder/present/$resource" "$path" | grep . || echo "$resource"; } >>"$test_folder/unreadable" ;;
     esac
+    if [ "$status" = 0 ] && is_workload "$resource"; then
+      lost_features "$test_folder/older/$resource" "$path" >>"$test_folder/lost" || die "the API server of Kubernetes $older does not tell whether it accepts the $resource"
+    fi
     rm "$test_folder/older/$resource"
   done < <(awk '{ paths[$1] = paths[$1] " " $2 } END { for (resource in paths) print resource paths[resource] }' "$test_folder"/{resources,older-resources} | sort)
 }

@@ -111,10 +111,12 @@ const withoutServers = [
     },
 ];
 
-/** Emulation drops no field. */
+/** The older version serves the last two, but has their features switched off. */
 const ofUser = [
     "clustertrustbundles.certificates.k8s.io/of-user",
-    ...(isReal ? ["deployments.apps/default/web:spec.template.spec.volumes.emptyDir.mode"] : []),
+    "deployments.apps/default/web:spec.template.spec.volumes.emptyDir.mode",
+    "deployments.apps/default/web:spec.template.spec.volumes.projected.sources.clusterTrustBundle",
+    "horizontalpodautoscalers.autoscaling/default/to-zero",
 ];
 const pki = "/etc/kubernetes/pki/etcd";
 const inMember = `crictl exec etcd etcdctl --cacert ${pki}/ca.crt --cert ${pki}/peer.crt --key ${pki}/peer.key`;
@@ -173,7 +175,7 @@ describe("step rehearse-rollback", function () {
     it("only counts accepted losses, and what Kubernetes has written", async () => {
         const { status, stdout, stderr } = await rehearse(ofUser);
         assert.deepEqual([status, stdout], [0, ""], stderr);
-        assert.match(stderr, /has compared \d+ objects .*: [12] in upgrade.acceptLoss, and [1-9]\d* that are status/);
+        assert.match(stderr, /has compared \d+ objects .*: 4 in upgrade.acceptLoss, and [1-9]\d* that are status/);
         const stored = `grep -rlE '${password}|${btoa(password)}' /var/log /run/kubeadm-ha /var/lib/kubeadm-ha || true`;
         assert.equal(await master.shell(stored), "");
     });
@@ -285,7 +287,7 @@ describe("step rehearse-rollback", function () {
             ${kubectl} create secret generic login --from-literal password=${password}
             for name in first second; do ${kubectl} create cronjob $name --image none --schedule @daily; done
             ${kubectl} create deployment web --image none --port 80
-            ${kubectl} patch deployment web --patch '{"spec": {"template": {"spec": {"volumes": [{"name": "a", "emptyDir": {"mode": 448}}]}}}}'
+            ${kubectl} patch deployment web --patch '{"spec": {"template": {"spec": {"volumes": [{"name": "a", "emptyDir": {"mode": 448}}, {"name": "b", "projected": {"sources": [{"clusterTrustBundle": {"name": "of-user", "path": "ca"}}]}}]}}}}'
             ${kubectl} expose deployment web
             ${kubectl} autoscale deployment web --max 2
             ${kubectl} create serviceaccount default
@@ -298,6 +300,20 @@ describe("step rehearse-rollback", function () {
             [bundle("of-kubernetes"), { ...widget("new"), spec: { ofController: 1 } }],
             "kube-controller-manager",
         );
+        const metric = { metric: { name: "queue" }, target: { type: "Value", value: "1" } };
+        await apply([
+            {
+                apiVersion: "autoscaling/v2",
+                kind: "HorizontalPodAutoscaler",
+                metadata: { name: "to-zero", namespace: "default" },
+                spec: {
+                    scaleTargetRef: { apiVersion: "apps/v1", kind: "Deployment", name: "web" },
+                    minReplicas: 0,
+                    maxReplicas: 2,
+                    metrics: [{ type: "External", external: metric }],
+                },
+            },
+        ]);
         await apply(withoutServers);
     }
 

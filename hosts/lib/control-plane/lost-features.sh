@@ -1,0 +1,38 @@
+# shellcheck shell=bash
+# Finds the features of users' workloads that the temporary API server has switched off. It still serves their stored fields, and
+# drops or refuses them only in new objects, such as the next pod.
+# Source: kubernetes/kubernetes, dropDisabledFields in pkg/api/pod/util.go
+
+[[ -v lib_lost_features ]] && return
+readonly lib_lost_features=1
+. "$STEP_LIB/control-plane/lost-objects.sh"
+
+# A Job cannot be created again with its selector, and ends anyway.
+is_workload() { [[ $1 == @(@(daemonsets|deployments|replicasets|statefulsets).apps|cronjobs.batch|horizontalpodautoscalers.autoscaling) ]]; }
+
+# lost_features FILE PATH: prints lines like those of lost_between, for a sorted file of describe_objects.
+lost_features() {
+  local object
+  awk -F '\t' '$2 != ""' "$1" >"$test_folder/stored"
+  while IFS= read -r object; do
+    describe_created "$object" "$2" || return 1
+  done <"$test_folder/stored" >"$test_folder/created"
+  lost_between "$test_folder"/{stored,created} | sed -n '/^[^:]*$/p; /^[^:]*:spec\./p'
+}
+
+# describe_created LINE PATH: creates a copy of that object with dryRun, and prints its line. Prints nothing if it is invalid.
+describe_created() {
+  local name=${1##*$'\t'} namespace collection answer
+  namespace=${name#*/}
+  collection=${2%/*}/namespaces/${namespace%/*}/${2##*/}
+  answer=$(ask_temporary_api "$collection/${name##*/}?pretty=true" --fail 2>>"$STEP_LOG" \
+    | sed '/^  "metadata": {$/,/^  },$/c "metadata": {"name": "kubeadm-ha-rehearsal"},' \
+    | ask_temporary_api "$collection?dryRun=All&pretty=true" --header 'Content-Type: application/json' --data-binary @- \
+      --write-out '\n%{http_code}' 2>>"$STEP_LOG") || return 1
+  case ${answer##*$'\n'} in
+    201) printf '{\n"items": [\n%s\n]\n}\n' "${answer%$'\n'*}" | grep . | describe_objects '' '' | awk -F '\t' -v name="$name" '{ print $1 "\t\t" name }' ;;
+    422) ;;
+    403) printf '%s\n' "$1" ;; # a full quota, or a namespace that is being deleted, says nothing of features
+    *) return 1 ;;
+  esac
+}
