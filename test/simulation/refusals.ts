@@ -32,13 +32,18 @@ const shop = (claim) => [{ name: "shop", chart: "./shop", namespace: "default", 
 
 async function installShop(file, simulation: Simulation) {
     writeChartWithData(join(simulation.stack.folder, "shop"));
+    // An earlier case has left its release, which the saved state lacks.
+    await simulation.cluster.api.call("DELETE", "/api/v1/namespaces/default/secrets?labelSelector=owner=helm");
     // The simulation has no controller that binds claims, and Helm would wait for one.
     const binding = setInterval(
         () => simulation.cluster.api.call("PATCH", `${claimPath}/status`, { status: { phase: "Bound" } }),
         500,
     );
-    await simulation.pulumi({ ...file, addons: shop("orders") }, "up");
+    const { hasSucceeded, output } = await simulation.pulumi({ ...file, addons: shop("orders") }, "up");
     clearInterval(binding);
+    if (!hasSucceeded) {
+        throw new Error(`The chart cannot be installed:\n${output}`);
+    }
 }
 
 async function keepsClaim({ cluster }: Simulation) {

@@ -25,6 +25,7 @@ export async function generate(seed: number, number: number): Promise<Story> {
 /** Plays a generated story. If it has a new fault, returns the shortest story with such a fault. */
 export async function playAndShrink(players: Players, seed: number, number: number): Promise<Outcome> {
     const played = new Map<string, Outcome>();
+    let shortest: Outcome | undefined;
     const kindsOf = (outcome: Outcome) =>
         newFaults(outcome).map((fault) => fault.replaceAll(/\w+\d/g, "").slice(0, 40));
     const keepsInvariants = async (story: Story) => {
@@ -37,14 +38,19 @@ export async function playAndShrink(players: Players, seed: number, number: numb
         if (played.size === 1 && kindsOf(first).length > 0) {
             console.log(`Story ${number} has a new fault. The search for a shorter story takes some minutes.\n`);
         }
-        return !kindsOf(played.get(key)).some((kind) => kindsOf(first).includes(kind));
+        const outcome = played.get(key);
+        const hasSameFault = kindsOf(outcome).some((kind) => kindsOf(first).includes(kind));
+        shortest = hasSameFault ? outcome : shortest;
+        return !hasSameFault;
     };
-    const result = await fc.check(fc.property(storiesNumbered(number), keepsInvariants), parametersOf(seed, number));
-    const shortest = played.get(JSON.stringify(result.counterexample?.[0] ?? (await generate(seed, number))));
-    if (!shortest) {
-        throw result.errorInstance;
+    try {
+        await fc.assert(fc.property(storiesNumbered(number), keepsInvariants), parametersOf(seed, number));
+    } catch (error) {
+        if (!shortest) {
+            throw error;
+        }
     }
-    return shortest;
+    return shortest ?? [...played.values()][0];
 }
 
 /** The story in the user's words, its faults, and how to repeat it. */
