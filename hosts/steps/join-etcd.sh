@@ -7,6 +7,7 @@ set -euo pipefail
 . "$STEP_LIB/etcd/compatibility.sh"
 . "$STEP_LIB/etcd/etcd.sh"
 . "$STEP_LIB/etcd/external-member.sh"
+. "$STEP_LIB/etcd/learner.sh"
 . "$STEP_LIB/node/foreign-files.sh"
 . "$STEP_LIB/node/identity.sh"
 . /etc/kubeadm-ha/host.conf
@@ -40,7 +41,9 @@ if ! attempt_finished; then
   run_member existing "$(initial_cluster_in "$added")"
   mark_attempt finished
 fi
-wait_until 300 "the learner has caught up and votes" promote_own_member
+run systemctl start kubelet # an interrupted wait for the learner has stopped it
+waiting_until "the learner has caught up and votes" within 120 promote_own_member || promote_without_kubelet \
+  || die "the learner has not caught up, and gets no more data" "$(see_log etcd)"
 etcd_endpoints=https://127.0.0.1:2379
 wait_for_member 60 "etcd is healthy"
 restrict_files

@@ -22,6 +22,7 @@ if [ "$ROLE" != worker ]; then
   . "$STEP_LIB/control-plane/registration.sh"
   . "$STEP_LIB/control-plane/restore-keys.sh"
   . "$STEP_LIB/etcd/etcd.sh"
+  . "$STEP_LIB/etcd/learner.sh"
 fi
 
 readonly discovery=/run/kubeadm-ha/discovery.conf identity=/run/kubeadm-ha/identity join_settings=/etc/kubeadm-ha/join.yaml
@@ -131,6 +132,16 @@ prepare_control_plane() {
   join+=("--skip-phases=preflight,control-plane-prepare")
 }
 
+# finish_with_slow_learner STATUS: kubeadm waits only two minutes for a learner. Run again, it accepts the member that votes already.
+# Source: kubeadm, addMember and MemberPromote in app/util/etcd/etcd.go
+finish_with_slow_learner() {
+  local member done_phases=preflight,control-plane-prepare,kubelet-start
+  { is_stacked_master && ! grep -q '^skipPhases:' "$join_settings" && etcd_runs \
+    && member=$(own_member_id) && ! is_voter "$member" && promote_without_kubelet; } || die "kubeadm join ended with status $1"
+  say "finishes its join (kubeadm join)"
+  register_promptly run kubeadm join --config "$join_settings" "--skip-phases=$done_phases" || die "kubeadm join ended with status $?"
+}
+
 # A `leave` that was killed could not uncordon the node, and the user has put the host back into the configuration.
 uncordon_after_leave() {
   [ -e "$leave_cordon_marker" ] || return 0
@@ -200,7 +211,7 @@ if ! attempt_finished; then
   join=(run kubeadm join --config "$join_settings" --ignore-preflight-errors "$etcd_folder_check")
   if is_stacked_master; then wait_for_earlier_masters; fi
   if [ "$ROLE" = master ]; then join=(register_promptly "${join[@]}"); fi
-  "${join[@]}" || die "kubeadm join ended with status $?"
+  "${join[@]}" || finish_with_slow_learner $?
   if [ "$ROLE" = master ]; then embed_trusted_cas; fi
   mark_attempt finished
 elif ! is_registered; then
