@@ -90,8 +90,9 @@ has_tokens_of() { [ -z "$(tokens_of_other_keys "$1")" ]; }
 # tokens_of_other_keys KEY-ID: prints the files in kubelet's volumes with tokens of service accounts that a different key
 # has signed. Pods can have tokens of other programs there.
 tokens_of_other_keys() {
-  local file header claims
-  for file in /var/lib/kubelet/pods/*/volumes/kubernetes.io~projected/*/*; do
+  local file header claims root
+  root=$(sed -n 's/.*--root-dir=\([^ "]*\).*/\1/p' "$kubelet_arguments")
+  for file in "${root:-/var/lib/kubelet}"/pods/*/volumes/kubernetes.io~projected/*/*; do
     grep -qsE '^eyJ[A-Za-z0-9_-]+\.[A-Za-z0-9_-]+\.[A-Za-z0-9_-]+$' "$file" || continue
     header=$(cut -d. -f1 "$file" | basenc --base64url --decode 2>/dev/null || true)
     claims=$(cut -d. -f2 "$file" | basenc --base64url --decode 2>/dev/null || true)
