@@ -2,6 +2,7 @@ import type { ClusterPlan } from "../../config/clusterPlan";
 import type { Tree } from "../../config/files/tree";
 import { byFamily } from "../../config/schema/families";
 import { splitHostAndPort } from "../../config/schema/formats";
+import { nodePortRange } from "../../config/schema/nodePorts";
 import { lacksKubeProxy } from "../../config/validation/lacksKubeProxy";
 import type { Chart } from "./chart";
 import { keepPolicy } from "./chartLosses";
@@ -36,6 +37,7 @@ function valuesOf({ network, endpoint, kubeadm, masters, workers }: ClusterPlan,
     const { podSubnet, dnsDomain } = network;
     const { ipv4, ipv6 } = byFamily(podSubnet);
     const { host, port } = splitHostAndPort(endpoint);
+    const [firstNodePort, lastNodePort = firstNodePort] = nodePortRange({ kubeadm }).split("-");
     const replacesKubeProxy = lacksKubeProxy(kubeadm) || [true, "true"].some((on) => on === given.kubeProxyReplacement);
     return {
         // The chart's default is a pool of its own, 10.0.0.0/8.
@@ -50,6 +52,10 @@ function valuesOf({ network, endpoint, kubeadm, masters, workers }: ClusterPlan,
             kubeProxyReplacement: true,
             k8sServiceHost: host,
             k8sServicePort: port,
+            // It ignores a Service's `trafficDistribution` otherwise.
+            loadBalancer: { serviceTopology: true },
+            // Its ports for NAT begin above the range that it knows.
+            nodePort: { range: `${firstNodePort},${lastNodePort}` },
         }),
         // By default, Cilium renames the files of other programs in /etc/cni/net.d. Beside kube-proxy, host ports need portmap.
         cni: { exclusive: false, ...(!replacesKubeProxy && { chainingMode: "portmap" }) },

@@ -220,6 +220,13 @@ describe("add-ons", () => {
         assert.deepEqual(values.secretsNamespaceAnnotations, { "helm.sh/resource-policy": "keep" });
     });
 
+    it("tell Cilium what kube-proxy would know of Services", () => {
+        const apiServer = { extraArgs: [{ name: "service-node-port-range", value: "30000-40000" }] };
+        const kubeadm = { clusterConfiguration: { proxy: { disabled: true }, apiServer } };
+        const { values } = cilium(planCluster(cluster({ network: { cni: "cilium" }, kubeadm })));
+        assert.deepEqual([values.nodePort, values.loadBalancer], [{ range: "30000,40000" }, { serviceTopology: true }]);
+    });
+
     it("give Cilium the nodes' pod networks, and the endpoint if there is no kube-proxy", () => {
         const network = { cni: "cilium", cniValues: { operator: { replicas: 3 } } } as const;
         const { values } = cilium(planCluster(cluster({ network })));
