@@ -37,7 +37,6 @@ function valuesOf({ network, endpoint, kubeadm, masters, workers }: ClusterPlan,
     const { podSubnet, dnsDomain } = network;
     const { ipv4, ipv6 } = byFamily(podSubnet);
     const { host, port } = splitHostAndPort(endpoint);
-    const [firstNodePort, lastNodePort = firstNodePort] = nodePortRange({ kubeadm }).split("-");
     const replacesKubeProxy = lacksKubeProxy(kubeadm) || [true, "true"].some((on) => on === given.kubeProxyReplacement);
     return {
         // The chart's default is a pool of its own, 10.0.0.0/8.
@@ -54,8 +53,7 @@ function valuesOf({ network, endpoint, kubeadm, masters, workers }: ClusterPlan,
             k8sServicePort: port,
             // It ignores a Service's `trafficDistribution` otherwise.
             loadBalancer: { serviceTopology: true },
-            // Its ports for NAT begin above the range that it knows.
-            nodePort: { range: `${firstNodePort},${lastNodePort}` },
+            ...nodePortValues(nodePortRange({ kubeadm })),
         }),
         // By default, Cilium renames the files of other programs in /etc/cni/net.d. Beside kube-proxy, host ports need portmap.
         cni: { exclusive: false, ...(!replacesKubeProxy && { chainingMode: "portmap" }) },
@@ -69,6 +67,15 @@ function valuesOf({ network, endpoint, kubeadm, masters, workers }: ClusterPlan,
         // Two operators do not run on one node.
         operator: { rollOutPods: true, replicas: Math.min(2, masters.length + workers.length) },
     };
+}
+
+/**
+ * Cilium's ports for NAT begin above the range that it knows. But it also keeps the host's own connections out of that range, so a
+ * wide one would leave them no port. Source: cilium/cilium, checkNodePortAndEphemeralPortRanges in pkg/kpr/initializer
+ */
+function nodePortValues(range: string): Tree {
+    const [first, last] = range.split("-").map(Number);
+    return last <= 50_000 ? { nodePort: { range: `${first},${last}` } } : {};
 }
 
 /** The chart's default gives each node a /120 of a /104. A larger network gets as many parts. */

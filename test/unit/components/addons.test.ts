@@ -221,10 +221,14 @@ describe("add-ons", () => {
     });
 
     it("tell Cilium what kube-proxy would know of Services", () => {
-        const apiServer = { extraArgs: [{ name: "service-node-port-range", value: "30000-40000" }] };
-        const kubeadm = { clusterConfiguration: { proxy: { disabled: true }, apiServer } };
-        const { values } = cilium(planCluster(cluster({ network: { cni: "cilium" }, kubeadm })));
-        assert.deepEqual([values.nodePort, values.loadBalancer], [{ range: "30000,40000" }, { serviceTopology: true }]);
+        const valuesWith = (value: string) => {
+            const apiServer = { extraArgs: [{ name: "service-node-port-range", value }] };
+            const kubeadm = { clusterConfiguration: { proxy: { disabled: true }, apiServer } };
+            return cilium(planCluster(cluster({ network: { cni: "cilium" }, kubeadm }))).values;
+        };
+        const { nodePort, loadBalancer } = valuesWith("30000-40000");
+        assert.deepEqual([nodePort, loadBalancer], [{ range: "30000,40000" }, { serviceTopology: true }]);
+        assert.deepEqual([valuesWith("30000-65535").nodePort, valuesWith("30000").nodePort], [undefined, undefined]);
     });
 
     it("give Cilium the nodes' pod networks, and the endpoint if there is no kube-proxy", () => {
