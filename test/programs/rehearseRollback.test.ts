@@ -314,6 +314,14 @@ describe("step rehearse-rollback", function () {
                 },
             },
         ]);
+        const labels = { app: "plain" };
+        const template = { metadata: { labels }, spec: { containers: [{ name: "it", image: "none" }] } };
+        const plain = { metadata: { name: "plain" }, spec: { selector: { matchLabels: labels }, template } };
+        // Without server-side apply, the defaults count as the user's.
+        await master.shell(
+            `${kubectl} create --validate=false --filename -`,
+            JSON.stringify({ apiVersion: "apps/v1", kind: "StatefulSet", ...plain }),
+        );
         await apply(withoutServers);
     }
 

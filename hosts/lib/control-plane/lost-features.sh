@@ -22,17 +22,24 @@ lost_features() {
 
 # describe_created LINE PATH: creates a copy of that object with dryRun, and prints its line. Prints nothing if it is invalid.
 describe_created() {
-  local name=${1##*$'\t'} namespace collection answer
+  local name=${1##*$'\t'} namespace collection copy answer code defaults=''
   namespace=${name#*/}
   collection=${2%/*}/namespaces/${namespace%/*}/${2##*/}
-  answer=$(ask_temporary_api "$collection/${name##*/}?pretty=true" --fail 2>>"$STEP_LOG" \
-    | sed '/^  "metadata": {$/,/^  },$/c "metadata": {"name": "kubeadm-ha-rehearsal"},' \
-    | ask_temporary_api "$collection?dryRun=All&pretty=true" --header 'Content-Type: application/json' --data-binary @- \
-      --write-out '\n%{http_code}' 2>>"$STEP_LOG") || return 1
-  case ${answer##*$'\n'} in
-    201) printf '{\n"items": [\n%s\n]\n}\n' "${answer%$'\n'*}" | grep . | describe_objects '' '' | awk -F '\t' -v name="$name" '{ print $1 "\t\t" name }' ;;
+  copy=$(ask_temporary_api "$collection/${name##*/}?pretty=true" --fail 2>>"$STEP_LOG" \
+    | sed '/^  "metadata": {$/,/^  },$/c "metadata": {"name": "kubeadm-ha-rehearsal"},') || return 1
+  answer=$(printf %s "$copy" | ask_temporary_api "$collection?dryRun=All&pretty=true" --header 'Content-Type: application/json' \
+    --data-binary @- --write-out '\n%{http_code}' 2>>"$STEP_LOG") || return 1
+  code=${answer##*$'\n'}
+  # Since 1.37, each StatefulSet gets this value, which is also how the versions without the field behave.
+  if [[ $name == statefulsets.* && $copy =~ \"maxUnavailable\":\ 1,?$'\n' ]]; then defaults=' spec.updateStrategy.rollingUpdate.maxUnavailable'; fi
+  [ "$code" = 201 ] || log_line "a copy of $name gets the status $code$(printf %s "$answer" | sed -n 's/^ *"field": "\(.*\)",\?$/, for \1/p' | tr -d '\n')"
+  case $code in
+    201)
+      printf '{\n"items": [\n%s\n]\n}\n' "${answer%$'\n'*}" | grep . | describe_objects '' '' \
+        | awk -F '\t' -v rest="$defaults\t\t$name" '{ print $1 rest }'
+      ;;
     422) ;;
-    403) printf '%s\n' "$1" ;; # a full quota, or a namespace that is being deleted, says nothing of features
+    403 | 404) printf '%s\n' "$1" ;; # a full quota, or a namespace that goes or has gone, says nothing of features
     *) return 1 ;;
   esac
 }
