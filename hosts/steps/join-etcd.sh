@@ -41,9 +41,9 @@ if ! attempt_finished; then
   run_member existing "$(initial_cluster_in "$added")"
   mark_attempt finished
 fi
-run systemctl start kubelet # an interrupted wait for the learner has stopped it
-waiting_until "the learner has caught up and votes" within 120 promote_own_member || promote_without_kubelet \
-  || die "the learner has not caught up, and gets no more data" "$(see_log etcd)"
+# An earlier attempt may have stopped kubelet, or left it pausing between two starts of etcd.
+if etcd_runs; then run systemctl start kubelet; else run systemctl restart kubelet; fi
+waiting_until "the learner has caught up and votes" within 120 promote_own_member || promote_without_kubelet
 etcd_endpoints=https://127.0.0.1:2379
 wait_for_member 60 "etcd is healthy"
 restrict_files

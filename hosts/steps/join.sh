@@ -137,7 +137,8 @@ prepare_control_plane() {
 finish_with_slow_learner() {
   local member done_phases=preflight,control-plane-prepare,kubelet-start
   { is_stacked_master && ! grep -q '^skipPhases:' "$join_settings" && etcd_runs \
-    && member=$(own_member_id) && ! is_voter "$member" && promote_without_kubelet; } || die "kubeadm join ended with status $1"
+    && member=$(own_member_id) && ! is_voter "$member"; } || die "kubeadm join ended with status $1"
+  promote_without_kubelet
   say "finishes its join (kubeadm join)"
   register_promptly run kubeadm join --config "$join_settings" "--skip-phases=$done_phases" || die "kubeadm join ended with status $?"
 }

@@ -28,7 +28,7 @@ rebuild_member() {
   say "joins etcd as a learner, with empty data"
   await 60 "etcd accepts the new member" add_learner
   start_lone_etcd "--data-dir=$data/.rebuilt" --initial-cluster-state=existing "--initial-cluster=$(initial_cluster_in "$added")"
-  promote_while_growing "$data/.rebuilt" || die "the new etcd member has not caught up, and gets no more data" "its log is $lone_etcd_log; $again"
+  promote_while_growing "$data/.rebuilt" 10 || die "the new etcd member has not caught up, and gets no more data" "its log is $lone_etcd_log; $again"
   end_lone_etcd
   keep_damaged_data "$data" # of an interrupted attempt
   if [ -e "$data/member" ]; then mv "$data/member" "$data/.damaged"; fi
