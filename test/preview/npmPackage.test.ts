@@ -64,8 +64,19 @@ describe("npm package", function () {
         writeFileSync(join(folder, "right.ts"), program);
         writeFileSync(join(folder, "wrong.ts"), program.replace('"1.37.2"', "1.37"));
         const tsc = join(projectFolder, "node_modules", ".bin", "tsc");
-        const compile = ["--noEmit", "--strict", "--skipLibCheck", "right.ts", "wrong.ts", "--module"];
-        for (const settings of [["node16"], ["commonjs", "--moduleResolution", "node"]]) {
+        const compile = [
+            "--ignoreConfig",
+            "--noEmit",
+            "--strict",
+            "--skipLibCheck",
+            "right.ts",
+            "wrong.ts",
+            "--module",
+        ];
+        for (const settings of [
+            ["node16"],
+            ["commonjs", "--moduleResolution", "node", "--ignoreDeprecations", "6.0"],
+        ]) {
             const { stdout } = spawnSync(tsc, [...compile, ...settings], { cwd: folder, encoding: "utf8" });
             assert.deepEqual(stdout.match(/^.*TS\d+: .*/gm), [
                 "wrong.ts(5,5): error TS2322: Type 'number' is not assignable to type 'string'.",
