@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import * as pulumi from "@pulumi/pulumi";
 import { getMonitor } from "@pulumi/pulumi/runtime/settings";
 import { clusterType } from "./clusterTypes";
@@ -18,6 +19,9 @@ const failedWithMessage = 32;
 
 /** After this time, the program says which inputs it waits for. */
 const longWaitMs = 120_000;
+
+/** A message waits for earlier ones, which may never be sent. */
+const longestLogMs = 10_000;
 
 /** The SDK declares only the methods of its service. */
 interface GrpcClient {
@@ -147,12 +151,14 @@ export function clusterIsComplete(name: string, finished: Promise<unknown>): voi
 }
 
 /** Whether the current program may tell the engine that it is complete. If not, it fails. */
-export function mayEnd(): boolean {
+export async function mayEnd(): Promise<boolean> {
     const progress = programs.get(currentProgram());
     const early = progress?.earlyEnd();
     // A process of its own reports at its exit. The SDK's log may wait for a resource that is never registered.
     if (early && !progress?.hasOwnProcess) {
-        (early.isError ? pulumi.log.error : pulumi.log.warn)(early.message);
+        const logged = (early.isError ? pulumi.log.error : pulumi.log.warn)(early.message);
+        // The engine stops listening when the program has failed.
+        await Promise.race([logged, sleep(longestLogMs, undefined, { ref: false })]);
     }
     return !early?.isError;
 }

@@ -18,5 +18,5 @@ export function deleteNothingAfterError(): void {
 const signalOnlySuccess: Interceptor<unknown, unknown> = (request, answer, send) =>
     guarded.has(currentProgram())
         ? // Node.js reports an unhandled rejection only after the pending promises.
-          setImmediate(() => (hasLoggedErrors() || !mayEnd() ? answer(null) : send(request, answer)))
+          setImmediate(async () => (hasLoggedErrors() || !(await mayEnd()) ? answer(null) : send(request, answer)))
         : send(request, answer);

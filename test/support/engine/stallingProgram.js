@@ -18,7 +18,13 @@ const programs = {
     address: async () => void (await KubeadmCluster.create("prod", withWorkerAt(never))),
     key: async () =>
         void new KubeadmCluster("prod", { ...settings, ssh: { port: settings.ssh.port }, sshPrivateKey: never }),
-    notAwaited: async () => void KubeadmCluster.create("prod", withWorkerAt(never)),
+    async notAwaited() {
+        // As on a busy machine, a message takes longer than the end of the program.
+        const engine = pulumi.runtime.getEngine();
+        const log = engine.log.bind(engine);
+        engine.log = (request, done) => setTimeout(log, request.getSeverity() === 0 ? 0 : 1000, request, done);
+        KubeadmCluster.create("prod", withWorkerAt(never));
+    },
     beforeCluster: async () => void new KubeadmCluster("prod", await never),
     caught: () => KubeadmCluster.create("prod", withWorkerAt("")).catch(() => {}),
     async exit() {
