@@ -179,7 +179,7 @@ describe("SSH access", function () {
                     way("not-given", "ops", ssh.address("m2")),
                     way("stranger", "stranger", ssh.address("m3")),
                     way("terminal", "terminal", ssh.address("m2", 6)),
-                    way("logged", "logged", ssh.address("m3", 6)),
+                    { name: "logged", host: ssh.address("m3", 6), ssh: { user: "logged", port: 2222 } },
                 ]),
                 secrets: { ...passwords(["wrong"], "wrong"), ...passwords(["stranger", "terminal", "logged"]) },
             });
