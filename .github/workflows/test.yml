@@ -22,6 +22,7 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+          fetch-depth: 0 # a test reads the docs of an earlier release
       - uses: actions/setup-node@v6
         with:
           node-version: 26.15.1

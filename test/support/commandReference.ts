@@ -27,7 +27,7 @@ function rowOf(option: Option): string {
 }
 
 /** The program that `runCli` defines, without running a command. */
-function program(): Command {
+export function program(): Command {
     const parse = mock.method(Command.prototype, "parseAsync", async () => new Command());
     try {
         runCli({ folder: "." });

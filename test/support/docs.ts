@@ -11,12 +11,22 @@ export interface Page {
 }
 
 /** README.md, the other pages in the same folder, docs/, and the npm package's page. */
+const pagePath = /^(docs\/.*|package\/npm|[^/]+)\.md$/;
+
 export function pages(): Page[] {
     const list = ["ls-files", "--cached", "--others", "--exclude-standard", "--", "*.md"];
     const paths = git(...list).split("\n");
     return paths
-        .filter((path) => /^(docs\/|package\/npm\.md$|[^/]+$)/.test(path))
+        .filter((path) => pagePath.test(path))
         .map((path) => ({ path, text: readFileSync(join(projectFolder, path), "utf8") }));
+}
+
+/** The pages as they were in a commit. */
+export function pagesOf(commit: string): Page[] {
+    return git("ls-tree", "-r", "--name-only", commit)
+        .split("\n")
+        .filter((path) => pagePath.test(path))
+        .map((path) => ({ path, text: git("show", `${commit}:${path}`) }));
 }
 
 /** Code blocks of a page in one language. */

@@ -9,9 +9,14 @@ export function git(...args: string[]): string {
     return execFileSync("git", args, { cwd: projectFolder, encoding: "utf8" }).trim();
 }
 
-/** Returns the files among these paths that differ from a commit. A shallow clone or a rebased branch may lack it. */
+/** A shallow clone or a rebased branch may lack a commit. */
+export function hasCommit(commit: string): boolean {
+    return spawnSync("git", ["cat-file", "-e", commit], { cwd: projectFolder }).status === 0;
+}
+
+/** Returns the files among these paths that differ from a commit. */
 export function changedSince(commit: string, paths: string[]): string[] {
-    if (spawnSync("git", ["cat-file", "-e", commit], { cwd: projectFolder }).status !== 0) {
+    if (!hasCommit(commit)) {
         return [`(unknown commit ${commit})`];
     }
     return git("diff", "--name-only", commit, "--", ...paths)
