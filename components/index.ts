@@ -4,7 +4,6 @@ export { ConfigError } from "../config/validation/configError";
 export { KubeadmCluster, type KubeadmClusterArgs } from "./cluster/cluster";
 export { FirstMaster } from "./cluster/firstMaster";
 export type { LateClusterArgs } from "./cluster/lateAddresses";
-export { refuseUnsupportedUpgrade } from "./cluster/versionSkew";
 export { ExternalEtcd } from "./etcd/externalEtcd";
 export { LoadBalancer } from "./loadBalancer/loadBalancer";
 export { JoiningMaster } from "./nodes/joiningMaster";

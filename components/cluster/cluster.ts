@@ -64,7 +64,6 @@ import { Tasks } from "./phases/tasks";
 import { joinWorkers, prepareWorkers, updateWorkers } from "./phases/workers";
 import type { Recovery } from "./recovery";
 import { Run } from "./run";
-import { upgradeOrder } from "./upgradeOrder";
 
 // On loading, because a program may fail before it constructs a cluster.
 correctSdkFrames();
@@ -187,8 +186,6 @@ export class KubeadmCluster extends pulumi.ComponentResource {
     readonly certificatesEnd: pulumi.Output<Ends>;
     /** The newest Kubernetes version on the masters, "1.36.3": before an upgrade, older than the configured one. */
     readonly kubernetesVersion: pulumi.Output<string>;
-    /** The order in which an upgrade reaches the nodes, as a sentence. */
-    readonly upgradeOrder: string;
     /** host:port of each master's API server: what a user-provided load balancer must forward to. */
     readonly backends: string[];
     /** `audit` and `encryption` as this run applies them, with their defaults. */
@@ -261,7 +258,6 @@ export class KubeadmCluster extends pulumi.ComponentResource {
             plan,
             accepted.apply(() => parts.finished),
         );
-        this.upgradeOrder = upgradeOrder(plan);
         this.protections = { audit: plan.audit, encryption: plan.encryption };
         this.registerOutputs({
             endpoint: plan.endpoint,

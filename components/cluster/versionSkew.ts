@@ -1,8 +1,6 @@
 import type { ClusterPlan } from "../../config/clusterPlan";
-import { kubernetesVersion } from "../../config/schema/formats";
 import { compare, newest, rollBackFrom, type Upgrade, unsupported } from "../../config/upgradePolicy";
 import { ConfigError } from "../../config/validation/configError";
-import { lastOutputs } from "../pulumi/lastOutputs";
 import { joinedMasters, type PreviousCluster } from "./previousCluster";
 import { rollbackOrder, upgradeOrder } from "./upgradeOrder";
 
@@ -23,7 +21,7 @@ export function checkVersion(plan: ClusterPlan, previous: PreviousCluster): stri
     // Otherwise, an unfinished upgrade goes on, or is taken back.
     if (!versions.includes(to)) {
         for (const version of versions) {
-            refuseUnsupported({ from: version, to }, `To roll back all the same, set upgrade.rollBackFrom to ${from}`);
+            refuseUnsupported({ from: version, to }, from);
         }
     }
     const order =
@@ -43,33 +41,11 @@ export function beginsRollback(plan: ClusterPlan, previous: PreviousCluster): bo
     return versions.length > 0 && newest(versions) === rollBackFrom(plan) && !versions.includes(plan.kubernetesVersion);
 }
 
-/**
- * Refuses an upgrade that Kubernetes does not support, by the stack's output `kubernetesVersion`. A program need not call
- * this: KubeadmCluster refuses it, too.
- * @param outputs the stack's last outputs. Default: asks the engine for them
- * @returns the cluster's version, if the stack has that output
- * @throws ConfigError
- */
-export async function refuseUnsupportedUpgrade(
-    version: string,
-    outputs?: Record<string, unknown>,
-): Promise<string | undefined> {
-    const { data: to } = kubernetesVersion.safeParse(version);
-    if (to === undefined) {
-        return undefined; // KubeadmCluster reports it, with all other mistakes
-    }
-    const { kubernetesVersion: last } = outputs ?? (await lastOutputs());
-    const from = typeof last === "string" ? last : undefined;
-    if (from) {
-        refuseUnsupported({ from, to }, "For upgrade.rollBackFrom, remove the call of refuseUnsupportedUpgrade");
-    }
-    return from;
-}
-
-/** @param advice for a downgrade */
-function refuseUnsupported({ from, to }: Upgrade, advice: string): void {
+/** @param newestRunning the version from which a downgrade would roll back */
+function refuseUnsupported({ from, to }: Upgrade, newestRunning: string): void {
     const reason = unsupported({ from, to });
     if (reason) {
+        const advice = `To roll back all the same, set upgrade.rollBackFrom to ${newestRunning}`;
         const more = compare(to, from) < 0 ? `. ${advice} (docs/operations/upgrades.md, Roll back)` : "";
         const words = `is ${to}, and the last 'pulumi up' has left this cluster with ${from}: ${reason}${more}`;
         throw new ConfigError([{ path: "cluster.kubernetesVersion", words }]);

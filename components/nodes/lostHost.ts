@@ -8,7 +8,7 @@ import { formerIdentity } from "../pulumi/earlierStates";
 import { componentTypes } from "../pulumi/nodeTypes";
 import { holdResource, resourceName, stepResource } from "../pulumi/resourceNames";
 import { deletesOn, type HostStepName, type Role, steps } from "../pulumi/steps";
-import type { Host, StepOptions } from "../ssh/host";
+import type { Host } from "../ssh/host";
 import type { HostStep } from "../ssh/hostStep";
 import { pluginRunner, type StepRunner } from "../ssh/stepRunner";
 import type { ClusterContext, ClusterStepArgs } from "./clusterContext";
@@ -118,7 +118,7 @@ export function keepStepsOfLostHost(
 export function keepWithoutCommands(
     resource: string,
     host: string,
-    { deletesFailed, ...opts }: Omit<StepOptions, "delete">,
+    { deletesFailed, ...opts }: pulumi.CustomResourceOptions & { deletesFailed?: boolean },
     runner: StepRunner = pluginRunner,
 ): void {
     runner(resource, { connection: { host }, deletesFailed }, { ...opts, retainOnDelete: true });

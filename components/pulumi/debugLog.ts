@@ -13,11 +13,3 @@ export function keepSecretsOutOfDebugLog(): void {
 
 const hideText: Interceptor<unknown, object> = (request, answer, send) =>
     send(request, (error, response) => answer(error, response && Object.assign(response, { toString: () => leftOut })));
-
-/**
- * Removes what follows "resp:" in "RegisterResource RPC finished: NAME; err: ERROR, resp: …".
- * @deprecated Earlier versions have exported it. The engine's answers no longer reach the log.
- */
-export function withoutOutputs(message: string): string {
-    return message.replace(/\bresp: .*/s, `resp: ${leftOut}`);
-}

@@ -2,18 +2,15 @@ import * as pulumi from "@pulumi/pulumi";
 import { type DeliveredFile, listFile, stepInput } from "../hostFiles/delivery";
 import { hideField } from "../pulumi/hideFields";
 import { secretIfAny, withSecretsMarked } from "../pulumi/keepSecret";
-import { holdResource, resourceName, stepResource } from "../pulumi/resourceNames";
-import { type HostStepName, hostSteps, type StepName, steps } from "../pulumi/steps";
+import { holdResource, stepResource } from "../pulumi/resourceNames";
+import { type HostStepName, hostSteps, type Step, type StepName, steps } from "../pulumi/steps";
 import type { ConnectionArgs } from "./connection";
 import { allScripts, hostScripts, installScripts, runAfterFirstLine, runStep } from "./hostScripts";
 import type { HostStep } from "./hostStep";
 import type { PlannedSteps } from "./plannedSteps";
-import { ReleasedHostMethods, type StepCall } from "./releasedHostMethods";
 import type { SshAccess } from "./sshAccess";
 import { pluginRunner, type StepArgs, type StepRunner } from "./stepRunner";
 import { asRoot, type Elevation, stdinFor } from "./sudo";
-
-export type { FirstStepOptions, LastStepOptions, OnceOptions, StepOptions } from "./releasedHostMethods";
 
 /** Update command of a join, which runs once. It fails if the host has not joined, and otherwise changes nothing. */
 const hasJoined =
@@ -36,6 +33,17 @@ export interface StepInputs {
     about?: string;
     /** For a row with `suffix`. */
     suffix?: string | number;
+}
+
+/** A row of the table of steps, with the arguments after its scripts' names, and with what they get on stdin. */
+interface StepCall extends Pick<Step, "create" | "update" | "delete" | "deletesFailed" | "joins"> {
+    updatesOnCreate?: Promise<boolean>;
+    files?: pulumi.Input<DeliveredFile[]>;
+    deleteFiles?: pulumi.Input<DeliveredFile[]>;
+    /** Those that it delivers. */
+    scripts?: string[];
+    /** Full name of the hold for `delete`, and the script that it holds back. */
+    hold?: { resource: string; script?: string };
 }
 
 export interface Existing {
@@ -76,7 +84,7 @@ export interface HostArgs {
  * A host on which steps run. This class decides about the connection, sudo and how files get to the host. A step checks
  * first, changes only what is needed, and can run again at any time.
  */
-export class Host extends ReleasedHostMethods {
+export class Host {
     readonly runner: StepRunner;
     private readonly elevation: Elevation;
     /** Stdin of a step without files. The steps share it, because Outputs are most of a large cluster's memory. */
@@ -87,7 +95,6 @@ export class Host extends ReleasedHostMethods {
         readonly name: string,
         private readonly args: HostArgs,
     ) {
-        super();
         this.runner = args.runner ?? pluginRunner;
         this.elevation = args.access.elevation(name);
         this.noFiles = this.stdinOf([]);
@@ -155,12 +162,8 @@ export class Host extends ReleasedHostMethods {
         return `${this.args.cluster}-${stepResource(about, name, suffix)}`;
     }
 
-    resourceName(step: string): string {
-        return resourceName(this.args.cluster, this.name, step);
-    }
-
     /** Adds a file that changes if changes by hand were found on this host. So the step runs again, and undoes them. */
-    withRepairs(files: pulumi.Input<DeliveredFile[]>): pulumi.Output<DeliveredFile[]> {
+    private withRepairs(files: pulumi.Input<DeliveredFile[]>): pulumi.Output<DeliveredFile[]> {
         return pulumi
             .all([files, this.args.repairs])
             .apply(([known, repairs]) => (repairs ? [...known, listFile("repairs", [`${repairs}`])] : known));
@@ -210,12 +213,7 @@ export class Host extends ReleasedHostMethods {
         };
     }
 
-    protected add(
-        resource: string,
-        call: StepCall,
-        opts: pulumi.CustomResourceOptions,
-        ofStep: StepArgs = this.runnerArgs(call),
-    ): HostStep {
+    private add(resource: string, call: StepCall, opts: pulumi.CustomResourceOptions, ofStep: StepArgs): HostStep {
         const step = this.runner(resource, ofStep, opts);
         if (call.hold) {
             const { parent, deletedWith, retainOnDelete } = opts;
@@ -233,7 +231,7 @@ export class Host extends ReleasedHostMethods {
         return step;
     }
 
-    protected runnerArgs(call: StepCall): StepArgs {
+    private runnerArgs(call: StepCall): StepArgs {
         const {
             create,
             update,

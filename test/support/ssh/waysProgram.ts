@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { type Step, type StepName, steps } from "../../../components/pulumi/steps";
 import { commandRunner } from "../../../components/ssh/commandRunner";
 import { Host } from "../../../components/ssh/host";
 import { SshAccess } from "../../../components/ssh/sshAccess";
@@ -16,13 +17,21 @@ const access = new SshAccess(plan, sshSecretsOf(config));
 const given = config.get("given") ?? "";
 const runner = plan.runner === "command" ? commandRunner(Promise.resolve(() => undefined)) : undefined;
 
+const on = ["master"] as const;
+const probes: Record<string, Step> = {
+    probe: { on, create: "probe", update: "probe", deliversScripts: true },
+    "probe-again": { on, create: "probe-again", update: "probe-again" },
+    "probe-last": { on, delete: "probe-last", hold: "none" },
+};
+Object.assign(steps, probes);
+
 for (const { name } of plan.masters) {
     const host = new Host(name, { cluster: "ways", access, runner });
     const files = [
         { path: "/root/probes/way", mode: "0600", content: name },
         { path: `/root/probes/${name}.given`, mode: "0600", content: `\n\\ ${given}\n\n  end` },
     ];
-    const dependsOn = host.firstStep("probe", files, {});
-    host.step("probe-again", pulumi.secret(files), { dependsOn });
-    host.lastStep("probe-last", [], { dependsOn, lastFiles: pulumi.secret(files) });
+    const dependsOn = host.register("probe" as StepName, { files }, {});
+    host.register("probe-again" as StepName, { files: pulumi.secret(files) }, { dependsOn });
+    host.register("probe-last" as StepName, { deleteFiles: pulumi.secret(files) }, { dependsOn });
 }

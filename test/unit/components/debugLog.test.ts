@@ -4,7 +4,6 @@ import { createPublicKey, generateKeyPairSync } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { withoutOutputs } from "../../../components/pulumi/debugLog";
 import { secretForms } from "../../support/pki/secretForms";
 
 describe("detection of secrets", () => {
@@ -58,16 +57,6 @@ describe("detection of secrets", () => {
         const other = generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey;
         const text = other.export({ type: "sec1", format: "pem" }) as string;
         assert.ok(!isFoundIn(text + inBase64(text), pem));
-    });
-
-    it("removes registered values from the SDK's debug messages, and keeps the rest", () => {
-        const said = withoutOutputs(
-            "RegisterResource RPC finished: resource:key; err: null, resp: urn,key,-----BEGIN\nEC",
-        );
-        assert.equal(
-            said,
-            "RegisterResource RPC finished: resource:key; err: null, resp: (left out: it may hold secrets)",
-        );
     });
 });
 

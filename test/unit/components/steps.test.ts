@@ -65,7 +65,6 @@ describe("the table of steps", () => {
 });
 
 describe("a host", () => {
-    const files = [{ path: "/etc/a", mode: "0644", content: "b\n" }];
     const calls = async (register, existing = undefined) => {
         await pulumi.runtime.setMocks({ call: () => ({}), newResource: () => ({ id: "", state: {} }) });
         const found = [];
@@ -96,22 +95,4 @@ describe("a host", () => {
         assert.equal(await updatesOnCreate("kubeadm-addons", true, "m2"), true);
         assert.equal(await updatesOnCreate("kubeadm-addons", false), false);
     });
-
-    // Programs may call these.
-    const released = {
-        prepare: (host) => host.firstStep("prepare", files, {}),
-        inspect: (host) => host.firstStepOnce("inspect", files, {}),
-        drain: (host) => host.step("drain", files, { delete: "uncordon", deletesFailed: true }),
-        access: (host) => host.stepNamed("c-access", "grant-access", files, {}),
-        join: (host) => host.stepOnce("c-m1-join", "join", files, { joins: true }),
-        node: (host) => host.lastStep("leave", files, { resource: "node", update: "maintain" }),
-        stage: (host) => host.stepOfLiving("c-m1-stage", "stage", {}),
-    };
-    for (const [name, register] of Object.entries(released)) {
-        it(`registers the same as the row ${name} with a method of earlier versions`, async () => {
-            const byRow = await calls((host) => host.register(name, name === "stage" ? {} : { files }, {}));
-            // The caller of lastStep has always registered the hold.
-            assert.deepEqual(await calls(register), name === "node" ? byRow.slice(0, 1) : byRow);
-        });
-    }
 });

@@ -1,7 +1,7 @@
 import { strict as assert } from "node:assert";
 import { parse } from "yaml";
 import { upgradeConfiguration } from "../../../components/hostFiles/kubeadmConfiguration";
-import { maintain, maintainedVersion } from "../../../components/hostFiles/maintainCommand";
+import { maintainedVersion } from "../../../components/hostFiles/maintainCommand";
 import { planCluster } from "../../../config/clusterPlan";
 import { newest, unsupported } from "../../../config/upgradePolicy";
 import { smallCluster } from "../../support/configs/examples";
@@ -44,7 +44,7 @@ describe("release candidates of Kubernetes", () => {
     });
 
     it("are read from the command of a node", () => {
-        assert.equal(maintainedVersion(`/step ${maintain(candidate, "0123")}`), candidate);
+        assert.equal(maintainedVersion(`/step maintain ${candidate} 0123`), candidate);
     });
 
     describe("come before their release", () => {

@@ -1,6 +1,5 @@
 import { strict as assert } from "node:assert";
 import * as pulumi from "@pulumi/pulumi";
-import { refuseUnsupportedUpgrade } from "../../../components/cluster/versionSkew";
 import { type ClusterPlan, planCluster } from "../../../config/clusterPlan";
 import type { ClusterConfig } from "../../../config/schema/cluster";
 import { readStack } from "../../../config/stackConfig";
@@ -24,9 +23,6 @@ describe("values as people write them", () => {
     afterEach(() => pulumi.runtime.setAllConfig({}));
 
     it("a version may begin with a v", () => assert.deepEqual(planOf({ kubernetesVersion: "v1.37.2" }), planOf({})));
-
-    it("a version with a v cannot skip a minor version", () =>
-        assert.rejects(refuseUnsupportedUpgrade("v1.37.2", { kubernetesVersion: "1.35.4" }), /is 1\.37\.2, and/));
 
     it("numbers and booleans may be in quotes", () => {
         const settings = (as: (value: unknown) => unknown): object => ({
