@@ -29,11 +29,8 @@ import { networkWarnings } from "./validation/networks";
 import { placedLoadBalancers } from "./validation/nodePaths";
 import { oidcWarnings } from "./validation/oidc";
 import { packageWarnings } from "./validation/packages";
-import { patchWarnings } from "./validation/patches";
-import { preflightWarnings } from "./validation/preflightErrors";
 import { secretWarnings } from "./validation/publicSettings";
 import { unknownFields } from "./validation/rejectedAtJoin";
-import { longRemovedSettings, type Removal } from "./validation/removedSettings";
 import { revokedWarnings } from "./validation/revoked";
 import { masked } from "./validation/secrets";
 import type { SshRoutes } from "./validation/sshConfig";
@@ -68,8 +65,6 @@ export interface ClusterPlan extends Omit<CompleteClusterConfig, "containerd" | 
     indexes: Record<string, number>;
     /** What `ssh.configFile` says about each host, if it is set. */
     sshRoutes?: SshRoutes;
-    /** Arguments and feature gates that this version no longer has, but with which an existing cluster may work. */
-    removals?: Removal[];
     /** Messages for the user about settings that are valid but may be unintended. */
     warnings: string[];
 }
@@ -109,7 +104,6 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string)
     const { upgrade: upgradesContainerd, registryCas = {}, ...containerd } = config.containerd;
     const members = config.etcd.topology === "external" ? config.etcd.hosts : [];
     const loadBalancers = placedLoadBalancers({ ...config, masters: inUse }).map(({ balancer }) => balancer);
-    const removals = longRemovedSettings(config);
     const restricted = withNodeRestriction(config);
     return {
         ...config,
@@ -137,7 +131,6 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string)
             ),
         ),
         endpoint: endpointOf(config) as string,
-        ...(removals.length > 0 && { removals }),
         warnings: [
             ...masterWarnings(masters.length, config.etcd),
             ...taintWarnings({ ...config, masters, workers }),
@@ -149,8 +142,6 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string)
             ...versionWarnings(config),
             ...packageWarnings(config),
             ...firewallWarnings(config),
-            ...patchWarnings(config),
-            ...preflightWarnings(config),
             ...externalCaWarnings(config),
             ...validityWarnings(config),
             ...revokedWarnings(config),
@@ -160,7 +151,6 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string)
             ...fileWarnings(config),
             ...profileWarnings(config),
             ...unknownFields(config.kubeadm).map(({ path, words }) => `${path} ${words}`),
-            ...removals.map(({ path, words }) => `${path}: ${words}`),
             ...restricted.warnings,
             ...dateWarnings(config),
             ...secretWarnings(),

@@ -6,7 +6,6 @@ import { kubeletFields, kubeProxyFields } from "../../config/schema/componentFie
 import { isCandidate, minorOf } from "../../config/schema/kubernetesVersions";
 import { nodeAddress, nodeAddresses } from "../../config/schema/nodeAddress";
 import { withBooleanWords } from "../../config/validation/booleanWords";
-import { namedPreflightErrors } from "../../config/validation/preflightErrors";
 import { encryptionArguments } from "./encryptionConfiguration";
 import { etcdEndpoints } from "./etcdEndpoints";
 import { patchesFolder, patchFiles } from "./patches";
@@ -98,7 +97,7 @@ export function workerJoinConfiguration(plan: ClusterPlan, host: NodeConfig): st
  * (hosts/lib/control-plane/upgrade.sh).
  */
 export function upgradeConfiguration(plan: ClusterPlan, host: NodeConfig, role: "master" | "worker"): string {
-    const ignored = namedPreflightErrors(plan.kubeadm.ignorePreflightErrors);
+    const ignored = plan.kubeadm.ignorePreflightErrors;
     // kubeadm would roll kube-proxy out although it crashes, and to paused workers. hosts/steps/follow-addons.sh does neither.
     // The phase came with 1.32. Source: https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-upgrade-phase/
     const leavesAddons = !plan.adopted && minorOf(plan.kubernetesVersion) >= 32;
@@ -200,7 +199,6 @@ function nodeRegistration(plan: ClusterPlan, host: NodeConfig): Tree {
         ...(ignored.length > 0 ? { ignorePreflightErrors: ignored } : {}),
     };
     const registration = merge(merge(own, plan.kubeadm.nodeRegistration), host.kubeadm.nodeRegistration);
-    registration.ignorePreflightErrors &&= namedPreflightErrors(registration.ignorePreflightErrors as string[]);
     return plan.pki.external ? ignoringGivenFile(registration) : registration;
 }
 

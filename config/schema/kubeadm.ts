@@ -41,7 +41,11 @@ export const argumentsOf = z
     .optional()
     .meta({ examples: [[{ name: "v", value: '"4"' }]] });
 
-const preflightError = z.string().min(1);
+/** kubeadm refuses "all" together with other names, and the steps on hosts add some. */
+const preflightError = z
+    .string()
+    .min(1)
+    .refine((name) => name.toLowerCase() !== "all", "is not supported; name each error, such as NumCPU");
 
 const environment = z
     .array(

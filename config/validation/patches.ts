@@ -9,31 +9,28 @@ import { textMistakes } from "./files";
 import { placedNodes } from "./nodePaths";
 import { sayPath } from "./settingPath";
 
-/** Finds patches with a missing file or invalid content, and patches for components that a worker does not run. */
+/** Finds patches with a missing file or invalid content, and patches for components that their nodes do not run. */
 export function patchMistakes(config: CompleteClusterConfig): Mistake[] {
+    const ofMaster = config.etcd.topology === "stacked" ? () => [] : etcdMistakes;
     return [
         ...contentMistakes("cluster.kubeadm.patches", config.kubeadm.patches),
+        ...ofMaster("cluster.kubeadm.patches", config.kubeadm.patches),
         ...(minorOf(config.kubernetesVersion) < 37 ? kubeProxyMistakes(config.kubeadm.patches) : []),
         ...placedNodes(config).flatMap(({ path, role, node: { kubeadm } }) => [
             ...contentMistakes(`${path}.kubeadm.patches`, kubeadm.patches),
-            ...(role === "worker" ? workerMistakes(`${path}.kubeadm.patches`, kubeadm.patches) : []),
+            ...(role === "worker" ? workerMistakes : ofMaster)(`${path}.kubeadm.patches`, kubeadm.patches),
         ]),
     ];
 }
 
-/** Warns about patches for an etcd that the masters do not run. */
-export function patchWarnings(config: CompleteClusterConfig): string[] {
-    if (config.etcd.topology === "stacked") {
-        return [];
-    }
-    const unused = (root: string, patches: Patches): string[] =>
-        Object.keys(patches)
-            .filter((name) => targetOf(name) === "etcd")
-            .map((name) => `${sayPath(root, [name])}: has no effect, because etcd does not run on the masters`);
-    return [
-        ...unused("cluster.kubeadm.patches", config.kubeadm.patches),
-        ...placedNodes(config).flatMap(({ path, node }) => unused(`${path}.kubeadm.patches`, node.kubeadm.patches)),
-    ];
+function etcdMistakes(root: string, patches: Patches): Mistake[] {
+    return Object.keys(patches)
+        .filter((name) => targetOf(name) === "etcd")
+        .map((name) => ({
+            path: sayPath(root, [name]),
+            words: "has no effect, because etcd does not run on the masters; remove it",
+            comparedWith: ["cluster.etcd"],
+        }));
 }
 
 function contentMistakes(root: string, patches: Patches): Mistake[] {

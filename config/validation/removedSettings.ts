@@ -1,45 +1,24 @@
 import { factsOf, isListed, type ReleaseFacts, recordedBefore } from "../kubernetesReleases/releaseFacts";
 import type { CompleteClusterConfig } from "../schema/cluster";
-import { minorOf, oldestMinor } from "../schema/kubernetesVersions";
+import { minorOf } from "../schema/kubernetesVersions";
 import type { Mistake } from "./configError";
 import { type NamedSetting, namedSettings } from "./namedSettings";
-
-/** Earlier versions of this program knew no release before this one, so a cluster can work with what was removed before it. */
-const firstRefused = 35;
 
 /**
  * Finds arguments and feature gates that an earlier Kubernetes version had, and the configured one does not have. Their
  * component would not start. Names that no recorded version had are not judged.
  */
 export function removedSettings(config: CompleteClusterConfig): Mistake[] {
-    return removedSince(firstRefused, config).map(({ kubeletArgument: _, ...mistake }) => mistake);
-}
-
-export interface Removal extends Mistake {
-    /** Its name, if it is one. */
-    kubeletArgument?: string;
-}
-
-/** Finds those that only the older releases had. The state decides whether they are refused (../fatalRemovals.ts). */
-export function longRemovedSettings(config: CompleteClusterConfig): Removal[] {
-    const refused = removedSettings(config);
-    return removedSince(oldestMinor, config).filter((one) => !refused.some(({ path }) => path === one.path));
-}
-
-function removedSince(first: number, config: CompleteClusterConfig): Removal[] {
     const minor = minorOf(config.kubernetesVersion);
-    const present = minor >= first && factsOf(minor);
+    const present = factsOf(minor);
     if (!present) {
         return [];
     }
-    const before = recordedBefore(minor)
-        .filter((earlier) => earlier >= first)
-        .map((earlier) => factsOf(earlier) ?? {});
+    const before = recordedBefore(minor).map((earlier) => factsOf(earlier) ?? {});
     return namedSettings(config).flatMap((setting) => {
         const fault = faultOf(setting, present, before);
-        const ofKubelet = setting.topic === "arguments of kubelet" && { kubeletArgument: setting.name };
         const words = `Kubernetes 1.${minor} ${fault}`;
-        return fault ? [{ ...ofKubelet, path: setting.path, words, comparedWith: ["cluster.kubernetesVersion"] }] : [];
+        return fault ? [{ path: setting.path, words, comparedWith: ["cluster.kubernetesVersion"] }] : [];
     });
 }
 

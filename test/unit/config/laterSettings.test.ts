@@ -37,7 +37,8 @@ describe("a name that only a later Kubernetes version has", () => {
 
     it("passes for etcd, which patch releases of Kubernetes upgrade", () => {
         const local = { extraArgs: [{ name: "experimental-compaction-sleep-interval", value: "1s" }] };
-        const plan = planCluster(smallCluster({ ...ofCluster({ etcd: { local } }), kubernetesVersion: "1.31.14" }));
-        assert.equal(plan.removals, undefined);
+        assert.doesNotThrow(() =>
+            planCluster(smallCluster({ ...ofCluster({ etcd: { local } }), kubernetesVersion: "1.31.14" })),
+        );
     });
 });

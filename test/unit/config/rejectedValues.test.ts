@@ -77,14 +77,6 @@ describe("values that only kubeadm init or a join rejects", () => {
         assert.throws(refusing(planCluster(smallCluster({ workers })), ...masters), /w1: kubeadm\.nodeRegistration/);
     });
 
-    it("an argument that went before 1.36 is a mistake unless all nodes have joined", () => {
-        const kubeletExtraArgs = [{ name: "pod-infra-container-image", value: "x" }];
-        const plan = planCluster(smallCluster({ kubeadm: { nodeRegistration: { kubeletExtraArgs } } }));
-        assert.throws(refusing(plan), /has no argument pod-infra-container-image of kubelet any more; remove it/);
-        assert.throws(refusing(plan, ...masters), /pod-infra-container-image/);
-        refusing(plan, ...masters, "w1")();
-    });
-
     it("kubelet's own labels are none", () => {
         const labels = "topology.kubernetes.io/zone=a,node.kubernetes.io/pool=b,mykubernetes.io/c=d";
         assert.doesNotThrow(refusing(planCluster(smallCluster({ kubeadm: labelled(labels) }))));
