@@ -7,13 +7,13 @@ import { backEndOf, type NginxSettings, streamConfiguration } from "./nginxConfi
 
 /**
  * Configuration of the nginx for `forward`; none without that setting. It is a process of its own, so that no port, reload or
- * flood of connections harms the API's. The host adds `backup` to servers (hosts/lib/load-balancer/forward.sh).
+ * flood of connections harms the API's. The host chooses among the servers (hosts/lib/load-balancer/forward-routes.sh).
  */
 export function forwardFiles(settings: NginxSettings, plan: ClusterPlan): DeliveredFile[] {
     const ports = [...(plan.forward ?? [])]
         .sort((one, other) => one.port - other.port)
         .map((entry) => portConfiguration(entry, settings, plan));
-    const content = streamConfiguration("application ports", "load-balancer-forward", settings, ports.join("\n\n"));
+    const content = streamConfiguration("application ports", "load-balancer-forward", 4, settings, ports.join("\n\n"));
     return ports.length > 0 ? [{ path: "/run/kubeadm-ha/forward.conf", mode: "0644", content }] : [];
 }
 

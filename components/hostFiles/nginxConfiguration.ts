@@ -45,19 +45,24 @@ ${servers.join("\n")}
         proxy_timeout ${idleTimeoutHours}h;
         proxy_socket_keepalive on;
     }`;
-    return streamConfiguration("Kubernetes API servers", "load-balancer", settings, stream);
+    return streamConfiguration("Kubernetes API servers", "load-balancer", 2, settings, stream);
 }
 
-/** A whole file for nginx, around the content of its block `stream`. @param service its name after "kubeadm-ha-" */
+/**
+ * A whole file for nginx, around the content of its block `stream`.
+ * @param service its name after "kubeadm-ha-"
+ * @param workers not one for each core: a reload leaves them behind, with 7 MiB each, until their connections end
+ */
 export function streamConfiguration(
     subject: string,
     service: string,
+    workers: number,
     { idleTimeoutHours }: NginxSettings,
     stream: string,
 ): string {
     return `# Written by kubeadm-ha: load balancer of the ${subject}. Changes made here are lost.
 include /etc/nginx/modules-enabled/*.conf;
-worker_processes auto;
+worker_processes ${workers};
 worker_rlimit_nofile 65536;
 worker_shutdown_timeout ${idleTimeoutHours}h;
 pid /run/kubeadm-ha-${service}.pid;

@@ -1,7 +1,9 @@
 import { strict as assert } from "node:assert";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { readdirSync, readlinkSync } from "node:fs";
 import { connect, createServer, type Server, type Socket } from "node:net";
+import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { forwardFiles } from "../../components/hostFiles/forwardConfiguration";
 import { roster } from "../../components/hostFiles/inventory";
@@ -68,10 +70,14 @@ describe("application ports, with a real nginx", () => {
         assert.deepEqual(values, [wanted, wanted]);
     }
 
-    const firstChoice = () =>
-        [...host.read("run/kubeadm-ha-forward/loaded").matchAll(/max_fails=0; # (\w+)/g)]
-            .map(([, name]) => name)
+    function firstChoice() {
+        const routes = join(host.path, "run/kubeadm-ha-forward-routes");
+        const slots = readdirSync(routes).filter((name) => name.startsWith(`${port}-slot-`));
+        const linked = slots.map((slot) => readlinkSync(join(routes, slot)));
+        return [...host.read("run/kubeadm-ha-forward/loaded").matchAll(/proxy_pass (\S+); } # (\w+)/g)]
+            .flatMap(([, socket, node]) => (linked.includes(socket) ? node : []))
             .join(" ");
+    }
     const untilFirstChoice = (names: string) =>
         eventually(() => host.has("run/kubeadm-ha-forward/loaded") && firstChoice(), names);
 
@@ -177,6 +183,14 @@ describe("application ports, with a real nginx", () => {
         assert.match(await withLibrary("working_servers"), /\/w1\/standby\n.*\/w2\/active/);
     });
 
+    it("try another active node before one on standby, if a node refuses", async () => {
+        await untilFirstChoice("w2 w4");
+        nodes.get("w2").close();
+        assert.equal(await reached(), "w4");
+        await startNode("w2");
+        await eventually(reached, "w2 w4");
+    });
+
     it("lose no connection while nodes stop, so that only one on standby is left, and return", async () => {
         const answers: Promise<string>[] = [];
         const client = setInterval(() => answers.push(request()), 20);
@@ -192,6 +206,40 @@ describe("application ports, with a real nginx", () => {
             clearInterval(client);
         }
         assert.deepEqual([...new Set(await Promise.all(answers))].sort(), ["w1", "w2", "w4"]);
+    });
+
+    it("follow any number of changes of backends with the same processes, while connections stay open", async () => {
+        const workers = () => withLibrary("nginx_service=$forward_service nginx_workers");
+        const first = await workers();
+        const open: Socket[] = [];
+        async function keepOpen(names: string) {
+            await eventually(reached, names);
+            open.push(connect(port, "127.0.0.1"));
+            await linesOf(open.at(-1));
+        }
+        await host.step("standby w1");
+        await keepOpen("w2 w4");
+        nodes.get("w2").close();
+        await untilFirstChoice("w4");
+        await keepOpen("w4");
+        await startNode("w2");
+        await host.step("standby");
+        await up(["w1", "w2", { name: "w4", drained: true }]);
+        await keepOpen("w1 w2");
+        assert.equal(await workers(), first);
+        for (const socket of open) {
+            socket.write("still open\n");
+            assert.equal(await linesOf(socket), "still open");
+            socket.destroy();
+        }
+    });
+
+    it("work again after nginx was killed", async () => {
+        await withLibrary(`kill -KILL $(forward_process) $(nginx_service=$forward_service nginx_workers)
+            rm "$ROOT/$forward_service.pid"
+            sleep 0.2
+            systemctl start "$forward_service"`);
+        await eventually(reached, "w1 w2");
     });
 
     it("treat a node with drained: true as on standby", async () => {

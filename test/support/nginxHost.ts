@@ -36,6 +36,7 @@ export class NginxHost extends HostFolder {
 
     constructor() {
         super();
+        chmodSync(this.path, 0o755); // for the workers, which root starts as nobody
         this.write("bin/systemctl", systemctl);
         chmodSync(join(this.path, "bin/systemctl"), 0o755);
         for (const folder of ["etc/nginx", "etc/kubeadm-ha", "etc/systemd/system"]) {

@@ -48,7 +48,7 @@ keep_leaving_nodes() {
 stop_forwarding() {
   has_forward_service || return 0
   run systemctl disable --now "$forward_service" || true
-  rm -rf "$forward_unit" "$forward_state"
+  rm -rf "$forward_unit" "$forward_state" "$forward_routes"
   run systemctl daemon-reload
   rm -f "$forward_conf"
   say "no longer forwards application ports"

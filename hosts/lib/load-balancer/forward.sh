@@ -1,12 +1,12 @@
 # shellcheck shell=bash
 # The application ports of the setting `forward`, which have an nginx of their own. It uses the best nodes of each port, and
-# has the others as `backup`. So a node that is being drained still serves if no other one can.
-# Source: ngx_stream_upstream_module, backup
+# the others only if those fail (forward-routes.sh). So a node that is being drained still serves if no other one can.
 
 [[ -v lib_forward ]] && return
 readonly lib_forward=1
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/wait.sh"
+. "$STEP_LIB/load-balancer/forward-routes.sh"
 . "$STEP_LIB/load-balancer/nginx.sh"
 . "$STEP_LIB/load-balancer/probe.sh"
 
@@ -19,7 +19,7 @@ readonly forward_conf=/etc/kubeadm-ha/forward.conf
 #   standby           the names of the nodes that a rollout has taken out
 #   leaving/ADDRESS   lines of forwarded_servers for a node that leaves the cluster, until it no longer answers
 #   running.conf      what nginx reads
-#   written, loaded   the ranked configuration that it comes from, and the last one that nginx has loaded
+#   written, loaded   the configuration that it comes from, and the last one that nginx has loaded
 readonly forward_state=/run/kubeadm-ha-forward
 
 forwards_ports() { [ -e "$forward_conf" ]; }
@@ -49,24 +49,10 @@ working_servers() {
     <(answering_among "$(forwarded_addresses)") <(forwarded_servers)
 }
 
-# A node that answers is better than one that does not, and then an active one is better than one on standby.
-ranked_forward_conf() {
-  awk -v answering="$(state_words answering)" '
-    FILENAME == ARGV[1] {
-      group[++count] = "port-" $1; address[count] = $2; name[count] = $3
-      rank[count] = 2 * (index(answering, " " $2 " ") > 0) + ($4 == "active")
-      if (rank[count] > best[group[count]]) best[group[count]] = rank[count]
-      next
-    }
-    $1 == "upstream" { present = $2 }
-    $1 == "server" && $3 ~ /^max_fails/ { next }
-    $1 == "}" && present {
-      for (i = 1; i <= count; i++) if (group[i] == present) {
-        printf "        server %s max_fails=0%s; # %s\n", address[i], (rank[i] < best[present] ? " backup" : ""), name[i]
-      }
-      present = ""
-    }
-    { print }' <(forwarded_servers) "$forward_conf"
+# Prints "PORT ADDRESS NAME RANK". A node that answers is better than one that does not, and then an active one is better
+# than one on standby.
+ranked_servers() {
+  forwarded_servers | awk -v answering="$(state_words answering)" '{ print $1, $2, $3, 2 * (index(answering, " " $2 " ") > 0) + ($4 == "active") }'
 }
 
 # Holds until the subshell ends.
@@ -76,11 +62,13 @@ lock_forwarding() {
   flock 8
 }
 
-# Runs whenever nginx starts or reloads.
+# Runs whenever nginx starts or reloads. systemd sets MAINPID only for a reload.
 write_forward_conf() {
   mkdir -p "$forward_state"
-  ranked_forward_conf >"$forward_state/written" && fit_to_host "$forward_state/written" "$forward_state/next.conf" \
-    && mv -f "$forward_state/next.conf" "$forward_state/running.conf"
+  # The sockets of an nginx that was killed would keep the next one from listening.
+  [ -n "${MAINPID:-}" ] || rm -f "$forward_routes"/*-{first-*,second-*,any}
+  ranked_servers | link_routes && ranked_servers | routed_conf "$forward_conf" >"$forward_state/written" \
+    && fit_to_host "$forward_state/written" "$forward_state/next.conf" && mv -f "$forward_state/next.conf" "$forward_state/running.conf"
 }
 
 # Its name did not resolve when nginx read the file.
@@ -92,11 +80,12 @@ misses_answering_node() {
   return 1
 }
 
-# Returns when nginx uses the present ranks. Open connections stay.
-reload_forwarding() (
+# Returns when nginx uses the present ranks. It reloads only for other ports or another list of nodes. Open connections stay.
+update_forwarding() (
   nginx_service=$forward_service
   lock_forwarding
-  ! ranked_forward_conf | cmp -s - "$forward_state/loaded" || misses_answering_node || exit 0
+  ranked_servers | link_routes || exit 1
+  ! ranked_servers | routed_conf "$forward_conf" | cmp -s - "$forward_state/loaded" || misses_answering_node || exit 0
   rm -f "$forward_state/loaded"
   workers=$(nginx_workers)
   # Until nginx has workers, the signal would end it.
@@ -105,6 +94,6 @@ reload_forwarding() (
 )
 
 require_forwarding() {
-  within_or_log 20 reload_forwarding || die "nginx did not load the configuration of the application ports" \
+  within_or_log 20 update_forwarding || die "nginx did not load the configuration of the application ports" \
     "$(see_journal "$forward_service"). If nginx was upgraded there, run 'systemctl restart $forward_service'; this closes their connections once"
 }
