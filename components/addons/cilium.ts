@@ -33,11 +33,17 @@ export function cilium(plan: ClusterPlan): Chart & { values: Tree } {
     };
 }
 
+/** Whether Cilium does the work of kube-proxy. */
+export function ciliumIsProxy({ network, kubeadm }: Pick<ClusterPlan, "network" | "kubeadm">): boolean {
+    const isAskedFor = String(network.cniValues?.kubeProxyReplacement) === "true";
+    return network.cni === "cilium" && (isAskedFor || lacksKubeProxy(kubeadm));
+}
+
 function valuesOf({ network, endpoint, kubeadm, masters, workers }: ClusterPlan, given: Tree): Tree {
     const { podSubnet, dnsDomain } = network;
     const { ipv4, ipv6 } = byFamily(podSubnet);
     const { host, port } = splitHostAndPort(endpoint);
-    const replacesKubeProxy = lacksKubeProxy(kubeadm) || [true, "true"].some((on) => on === given.kubeProxyReplacement);
+    const replacesKubeProxy = ciliumIsProxy({ network, kubeadm });
     return {
         // The chart's default is a pool of its own, 10.0.0.0/8.
         ipam: { mode: "kubernetes", operator: { clusterPoolIPv4PodCIDRList: [ipv4], ...(ipv6 && ipv6Pool(ipv6)) } },

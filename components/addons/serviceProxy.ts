@@ -3,6 +3,8 @@ import type { KubernetesObject } from "../../config/files/readManifest";
 import { networkAddons } from "../../config/networkAddons";
 import { ConfigError } from "../../config/validation/configError";
 import { lacksKubeProxy } from "../../config/validation/lacksKubeProxy";
+import { ciliumIsProxy } from "./cilium";
+import { sharedNodes } from "./takenPorts";
 
 /** Source: kubernetes/enhancements, keps/sig-network/5495-deprecate-ipvs-mode-in-kube-proxy */
 const ipvsWarning =
@@ -42,4 +44,17 @@ export function checkServiceProxy(plan: ClusterPlan, objects: KubernetesObject[]
         throw new ConfigError([{ path, words }]);
     }
     return [`${path}: ${words}`];
+}
+
+/**
+ * Cilium redirects a node's own connections to the NodePort of any node, before they leave it.
+ * Source: cilium/cilium, sock4_wildcard_lookup in bpf/bpf_sock.c
+ */
+export function checkForwardOnNodes(plan: ClusterPlan): string[] {
+    const [node] = plan.forward?.length && ciliumIsProxy(plan) ? sharedNodes(plan) : [];
+    return node
+        ? [
+              `cluster.forward: the load balancer on ${node.name} cannot choose a node, because Cilium replaces kube-proxy and sends its connections to any pod of the Service; give the Service 'trafficDistribution: PreferSameNode', or use separate load balancers (docs/load-balancer.md#forward-application-ports)`,
+          ]
+        : [];
 }

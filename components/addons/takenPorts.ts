@@ -44,7 +44,7 @@ export function portsOfServices(plan: ClusterPlan, former: { port: number }[] = 
     });
 }
 
-function sharedNodes(plan: ClusterPlan): SharedNode[] {
+export function sharedNodes(plan: ClusterPlan): SharedNode[] {
     return [
         ...plan.masters.flatMap((master) => sharedNode(plan, master, "master")),
         ...plan.workers.flatMap((worker) => sharedNode(plan, worker, "worker")),

@@ -38,6 +38,7 @@ export ETCD=${ETCD:-external}
 . "$STEP_LIB/packages/manager.sh"
 . "$here/cluster.sh"
 . "$here/disks.sh"
+. "$here/taken-ports.sh"
 use_own_tools "$here/tools"
 
 exec 3>&1
@@ -134,15 +135,17 @@ tell_next_boot() {
 status_of() { curl --silent --insecure --noproxy '*' --max-time 8 --output /dev/null --write-out '%{http_code}' "https://$1/readyz"; }
 
 tell_balancer() {
-  local backend backends
+  local backend backends ports=''
   backends=$(back_ends_of "$nginx_conf" | paste -sd ' ')
   fact backends-down "$(for backend in $backends; do [ "$(status_of "$backend")" = 200 ] || echo "$backend" & done | sort | paste -sd ' ')"
   fact forwards "$(status_of "127.0.0.1:$(own_port)")"
   if [ -n "${VIRTUAL_IP:-}" ] && has_address "$VIRTUAL_IP"; then fact virtual-ip yes; fi
   if forwards_ports; then
     fact port-backends "$(working_servers | paste -sd ' ')"
-    fact ports "$(sed -n 's/^ *listen \([0-9]\+\) .*/\1/p' "$forward_conf" | paste -sd ' ')"
+    ports=$(sed -n 's/^ *listen \([0-9]\+\) .*/\1/p' "$forward_conf" | paste -sd ' ')
+    fact ports "$ports"
   fi
+  if [ -e "$kubelet_kubeconfig" ]; then check_taken_ports "$(own_port) $ports" 2>>"$STEP_LOG" | sed 's/^/trouble\t/'; fi
   fact backends "$backends"
 }
 

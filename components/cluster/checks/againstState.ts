@@ -5,7 +5,7 @@ import { encodingMistakes } from "../../../config/validation/files";
 import { foreignValues } from "../../addons/foreignValues";
 import { checkNetworkChange } from "../../addons/networkChange";
 import { checkPodRanges } from "../../addons/podRanges";
-import { checkServiceProxy } from "../../addons/serviceProxy";
+import { checkForwardOnNodes, checkServiceProxy } from "../../addons/serviceProxy";
 import { portsOfServices, takenPorts } from "../../addons/takenPorts";
 import type { ClusterInputs } from "../clusterInputs";
 import { withoutStandIns } from "../lateAddresses";
@@ -106,5 +106,6 @@ function compare(
         ...checkNetworkChange(plan, objects, network, hasNodes),
         ...checkPodRanges(plan, objects, !hasRun),
         ...checkServiceProxy(plan, objects, !hasRun),
+        ...checkForwardOnNodes(plan),
     ];
 }

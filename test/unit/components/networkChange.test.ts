@@ -6,7 +6,7 @@ import { type KubernetesObject, nameOf } from "../../../components/addons/manife
 import { checkNetworkChange } from "../../../components/addons/networkChange";
 import { networkManifest } from "../../../components/addons/networkManifest";
 import { checkPodRanges } from "../../../components/addons/podRanges";
-import { checkServiceProxy } from "../../../components/addons/serviceProxy";
+import { checkForwardOnNodes, checkServiceProxy } from "../../../components/addons/serviceProxy";
 import { previousCluster } from "../../../components/cluster/previousCluster";
 import { planCluster } from "../../../config/clusterPlan";
 import type { ClusterConfig } from "../../../config/schema/cluster";
@@ -230,7 +230,8 @@ describe("the network add-on", () => {
         const kubeadm = { clusterConfiguration: { proxy: { disabled: true } } };
         const checked = (network: Network, isNew: boolean, more: Partial<ClusterConfig> = { kubeadm }): string => {
             const plan = planCluster(smallCluster({ network, ...more }));
-            return checkServiceProxy(plan, networkManifest(plan)?.objects ?? [], isNew).join();
+            const objects = networkManifest(plan)?.objects ?? [];
+            return [...checkServiceProxy(plan, objects, isNew), ...checkForwardOnNodes(plan)].join();
         };
         const ofDefault = /flannel reaches the API server through its Service/;
 
@@ -255,6 +256,17 @@ describe("the network add-on", () => {
             console.warn = (words: string) => said.push(words);
             await register(["c", smallCluster({ kubeadm, addons })]).finally(() => Object.assign(console, { warn }));
             assert.match(said.join(), ofDefault);
+        });
+
+        it("gets a warning if Cilium hides single nodes from load balancers on them", () => {
+            const forward = [{ port: 80, nodePort: 30080 }];
+            const onMasters = { loadBalancer: undefined, virtualIp: { address: "10.0.0.100" }, endpoint: undefined };
+            const words = /cluster\.forward: .* m1 .* any pod of the Service/;
+            assert.match(checked({ cni: "cilium" }, true, { kubeadm, forward, ...onMasters }), words);
+            assert.match(checked(ciliumValues({ kubeProxyReplacement: true }), true, { forward, ...onMasters }), words);
+            assert.equal(checked({ cni: "cilium" }, true, { forward, ...onMasters }), "");
+            assert.equal(checked({ cni: "cilium" }, true, { kubeadm, forward }), "");
+            assert.equal(checked({ cni: "cilium" }, true, { kubeadm, ...onMasters }), "");
         });
 
         it("passes if it may replace it", () => {
