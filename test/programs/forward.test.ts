@@ -315,6 +315,12 @@ describe("application ports, with a real nginx", () => {
         await eventually(request, "w6");
     });
 
+    it("restart a health check that knows no links, which would reload nginx every second", async () => {
+        assert.equal(host.has("restarted"), false);
+        await withLibrary('lock_forwarding; rm -r "$forward_routes"; systemctl reload "$forward_service"');
+        assert.equal(host.read("restarted"), "kubeadm-ha-health-check\n");
+    });
+
     it("are closed without the setting, and have never reloaded the nginx of the API", async () => {
         await up(["w5"], []);
         await eventually(request, "failed");
