@@ -1,7 +1,9 @@
 import { strict as assert } from "node:assert";
+import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { connect } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
+import { testImage } from "../support/lab/testImage";
 import { UserCluster } from "../support/lab/userCluster";
 
 const masters = ["m1", "m2", "m3"];
@@ -13,6 +15,7 @@ describe("three machines on a bad day @long", function () {
     let cluster: UserCluster;
     let address: string;
     const on = async (name: string, command: string) => (await cluster.lab.ssh(name, command)).stdout.trim();
+    const healthLog = (name: string) => on(name, "journalctl --unit kubeadm-ha-health-check --output cat");
 
     before(async () => {
         cluster = new UserCluster("bad");
@@ -38,6 +41,57 @@ describe("three machines on a bad day @long", function () {
         // Three load balancers have probed it ten times each. On a busy machine, a handshake may end before the reset.
         assert.ok((await lines()) - before <= 4, await on("m1", "journalctl --unit application --lines 20"));
         assert.match(await greeting(), /^SSH-2/);
+    });
+
+    it("keep an SSH session and the same processes of nginx, while each node stops answering in turn", async () => {
+        const balancer = await holder();
+        const processes = () => on(balancer, `pgrep --parent $(systemctl show -P MainPID ${forwardService})`);
+        const first = await processes();
+        const options = ["-F/dev/null", "-oStrictHostKeyChecking=no", "-oUserKnownHostsFile=/dev/null"];
+        const key = `-i${cluster.settings.ssh.privateKeyFile}`;
+        const session = spawn("ssh", [...options, key, "-p2222", `lab@${address}`, "cat"]);
+        const echoes = async (words: string) => {
+            session.stdin.write(words);
+            assert.equal(String(await once(session.stdout, "data", { signal: AbortSignal.timeout(30_000) })), words);
+        };
+        try {
+            await echoes("first");
+            for (const name of masters) {
+                // As kube-proxy does for a Service with externalTrafficPolicy: Local, on a node without its pod.
+                const rule = "INPUT --protocol tcp --dport 30022 --syn --jump DROP";
+                await on(name, `iptables --insert ${rule}`);
+                const silence = `${cluster.addressOf(name)}:30022 does not answer`;
+                await until(async () => (await healthLog(balancer)).includes(silence));
+                await on(name, `iptables --delete ${rule}`);
+                await echoes(name);
+            }
+        } finally {
+            session.kill();
+        }
+        assert.equal(await processes(), first);
+    });
+
+    it("forward again after the nginx of the application ports was killed on all of them", async () => {
+        await Promise.all(masters.map((name) => on(name, `systemctl kill --signal=KILL ${forwardService}`)));
+        await until(async () => (await greeting()).startsWith("SSH-2"));
+        for (const name of masters) {
+            await until(async () => (await on(name, "ss --no-header --listening --tcp sport = :2222")) !== "");
+        }
+    });
+
+    it("name a pod that takes a port of a load balancer", async () => {
+        const container = { name: "edge", image: testImage, imagePullPolicy: "Never", command: ["false"] };
+        const spec = {
+            nodeName: "m2",
+            hostNetwork: true,
+            containers: [{ ...container, ports: [{ containerPort: 8443 }] }],
+        };
+        cluster.apply(JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name: "edge" }, spec }));
+        cluster.kubectl("wait", "pod/edge", "--for=jsonpath={.status.containerStatuses[0].containerID}");
+        const { status, stdout } = cluster.stack.command("status");
+        cluster.kubectl("delete", "pod/edge");
+        assert.match(stdout.replaceAll(/\s+/g, " "), /the pod default\/edge takes port 8443 of this host/);
+        assert.equal(status, 2);
     });
 
     it("move the address away from a dead nginx of the application ports, unless all are dead", async () => {
@@ -84,8 +138,7 @@ describe("three machines on a bad day @long", function () {
         await until(async () => (await open(victim)) !== "");
         await cluster.lab.cut(victim);
         const began = Date.now();
-        const log = () => on(balancer, "journalctl --unit kubeadm-ha-health-check --output cat");
-        await until(async () => (await log()).includes(`${cluster.addressOf(victim)}:6443 is silent`));
+        await until(async () => (await healthLog(balancer)).includes(`${cluster.addressOf(victim)}:6443 is silent`));
         console.log(`      (closed after ${Date.now() - began} ms)`);
         assert.equal(await open(victim), "");
         for (const client of clients) {
