@@ -19,6 +19,9 @@ readonly host_conf=/etc/kubeadm-ha/load-balancer.conf
 # Exists from before the installation of nginx until the distribution's service is disabled.
 readonly no_web_server=/etc/systemd/system/nginx.service.d/kubeadm-ha.conf
 
+# nginx.org's package is built so, and conflicts with the distribution's packages.
+has_built_in_stream() { [[ "$(nginx -V 2>&1) " == *' --with-stream '* ]]; }
+
 has_stream_module() { command -v nginx >/dev/null && find -L /etc/nginx/modules-enabled -name '*stream.conf' -type f 2>/dev/null | grep . >/dev/null; }
 
 # The package would start a web server on port 80 that is not needed, and fails if that cannot start, as without IPv6.
@@ -70,8 +73,10 @@ fi
 refuse_red "$(check_forwarded_ports)"
 follow_selinux
 follow_firewall load-balancer
-enable_stream_module
-{ has_stream_module && [ ! -e "$no_web_server" ]; } || install_nginx
+if ! has_built_in_stream; then
+  enable_stream_module
+  { has_stream_module && [ ! -e "$no_web_server" ]; } || install_nginx
+fi
 command -v curl >/dev/null || install_service_packages curl
 [ -z "${FORWARDED_PORTS:-}" ] || perl -MSocket -e '' 2>/dev/null || install_service_packages "${perl_packages[@]}"
 
