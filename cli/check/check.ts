@@ -14,7 +14,6 @@ const scripts = [
     "check/registries.sh",
     "check/sources.sh",
     "check/listen.pl",
-    "status/disks.sh",
 ];
 const report = /^(fact|red|yellow)\t/m;
 

@@ -31,7 +31,7 @@ const neighbours = 8;
  */
 export function looksOf(plan: ClusterPlan, names: string[] = []): Look[] {
     const places = chosenPlaces(plan, names);
-    const pods = podSettings(plan);
+    const policies = policySettings(plan);
     const visits = visitsOf(places, plan);
     return places.map(({ name, role, settings }) => {
         const own = visits.filter((visit) => visit.from === name);
@@ -41,7 +41,7 @@ export function looksOf(plan: ClusterPlan, names: string[] = []): Look[] {
             VISITS: own.map(({ port, to }) => `${port} ${to.address} ${to.name}`).join("\n"),
             VISITORS: visitors.map(({ port, from }) => `${port} ${from}`).join("\n"),
         });
-        const ofNode = role === "load-balancer" ? "" : pods + registrySettings(plan, name);
+        const ofNode = role === "load-balancer" ? "" : policies + registrySettings(plan, name);
         return { name, role, settings: settings + network + ofNode };
     });
 }
@@ -60,12 +60,10 @@ export function chosenPlaces(plan: ClusterPlan, names: string[]): Place[] {
     return all.filter(({ name, paused }) => (names.length === 0 ? !paused : names.includes(name)));
 }
 
-function podSettings({ network }: ClusterPlan): string {
-    const addon = namedAddon(network.cni);
-    return shellSettings({
-        CNI_FILE: addon ? networkAddons[addon].cniFile : "",
-        ...(hasPolicyAgent(network) && { POLICY_IMAGE: policyAgent.image, POLICY_ARCHIVE: policyAgent.archive }),
-    });
+function policySettings({ network }: ClusterPlan): string {
+    return hasPolicyAgent(network)
+        ? shellSettings({ POLICY_IMAGE: policyAgent.image, POLICY_ARCHIVE: policyAgent.archive })
+        : "";
 }
 
 /** For hosts/check/registries.sh. */

@@ -1,8 +1,15 @@
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { forwardedPorts } from "../../config/forwarding";
+import { namedAddon, networkAddons } from "../../config/networkAddons";
 import { planOfNode } from "../../config/planOfNode";
 import { wasAdopted } from "../../config/schema/adoption";
-import type { EtcdHostConfig, ExternalEtcdConfig, NodeConfig, PkiConfig } from "../../config/schema/cluster";
+import type {
+    EtcdHostConfig,
+    ExternalEtcdConfig,
+    LoadBalancerConfig,
+    NodeConfig,
+    PkiConfig,
+} from "../../config/schema/cluster";
 import { hasBothFamilies } from "../../config/schema/families";
 import { bindPortOf, splitHostAndPort } from "../../config/schema/formats";
 import { nodeAddress } from "../../config/schema/nodeAddress";
@@ -29,6 +36,7 @@ export function hostSettings(name: string, role: Role, cluster: ClusterPlan, nod
     const ignored = (node?.kubeadm.nodeRegistration?.ignorePreflightErrors ?? []) as string[];
     const address = node && nodeAddress(node);
     const newer = node && rollBackFrom(plan);
+    const balancer = node ? undefined : plan.loadBalancers.find((host) => host.name === name);
     const settings = {
         NODE_NAME: name,
         ROLE: role,
@@ -42,6 +50,7 @@ export function hostSettings(name: string, role: Role, cluster: ClusterPlan, nod
         ...(role === "load-balancer" && plan.forward?.length
             ? { FORWARDED_PORTS: forwardedPorts(plan).join(" ") }
             : {}),
+        ...(balancer ? balancerSettings(balancer, plan) : {}),
         ...(node ? podSettings(plan) : {}),
         ...(newer ? { ROLL_BACK_FROM: newer } : {}),
         ...(address ? { ANNOUNCED_IP: address } : {}),
@@ -49,7 +58,7 @@ export function hostSettings(name: string, role: Role, cluster: ClusterPlan, nod
         ...(wasAdopted(plan) ? { ADOPTED: plan.adoption ?? "yes" } : {}),
         ...(role !== "load-balancer" && plan.pki.external ? { EXTERNAL_CA: "yes" } : {}),
         ...(role !== "load-balancer" && isRotated(plan.pki) ? { PKI_GENERATION: String(plan.pki.generation) } : {}),
-        ...systemSettings(role, node ?? plan.loadBalancers.find((host) => host.name === name), plan),
+        ...systemSettings(role, node ?? balancer, plan),
     };
     return file(role, settings);
 }
@@ -85,10 +94,24 @@ export function proxySettings({ proxy, endpoint, network }: ClusterPlan): Record
         : {};
 }
 
-/** For the check of a new node (hosts/lib/node/pod-facts.sh). */
+/** For hosts/lib/system/needs.sh. They name no other load balancer: a new one would change the settings of all others. */
+function balancerSettings(host: LoadBalancerConfig, { virtualIp }: ClusterPlan): Record<string, string> {
+    return {
+        LOAD_BALANCER_PORT: String(host.port),
+        ...(virtualIp && {
+            VIRTUAL_IP: virtualIp.address,
+            VIRTUAL_IP_INTERFACE: virtualIp.interface ?? "",
+            OWN_ADDRESS: nodeAddress(host) as string,
+        }),
+    };
+}
+
+/** For the check of a new node (hosts/lib/system/needs.sh). */
 function podSettings({ network, kubeadm }: ClusterPlan): Record<string, string> {
     const { resolvConf } = kubeadm.kubeletConfiguration;
+    const addon = namedAddon(network.cni);
     return {
+        ...(addon ? { CNI_FILE: networkAddons[addon].cniFile } : {}),
         SERVICE_SUBNETS: network.serviceSubnet.replaceAll(",", " "),
         ...(resolvConf ? { RESOLV_CONF: String(resolvConf) } : {}),
     };

@@ -36,7 +36,7 @@ export function placesOf(plan: ClusterPlan): Place[] {
             name: host.name,
             role: "load-balancer" as const,
             address: address(host),
-            settings: hostSettings(host.name, "load-balancer", plan).content + virtualIpSettings(host, plan),
+            settings: hostSettings(host.name, "load-balancer", plan).content + peerSettings(host, plan),
         })),
         ...etcdHosts.map((host) => ({
             name: host.name,
@@ -75,15 +75,7 @@ function wantedNode(
     };
 }
 
-function virtualIpSettings(host: LoadBalancerConfig, { virtualIp, loadBalancers }: ClusterPlan): string {
+function peerSettings(host: LoadBalancerConfig, { virtualIp, loadBalancers }: ClusterPlan): string {
     const peers = loadBalancers.filter(({ name }) => name !== host.name);
-    return virtualIp
-        ? shellSettings({
-              VIRTUAL_IP: virtualIp.address,
-              INTERFACE: virtualIp.interface ?? "",
-              OWN_ADDRESS: nodeAddress(host) as string,
-              PORT: String(host.port),
-              PEERS: peers.map(nodeAddress).join(" "),
-          })
-        : "";
+    return virtualIp ? shellSettings({ PEERS: peers.map(nodeAddress).join(" ") }) : "";
 }

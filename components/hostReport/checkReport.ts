@@ -6,7 +6,7 @@ import type { Finding } from "./finding";
 export interface HostReport {
     name: string;
     findings: Finding[];
-    /** By key: system, size, cluster-id, machine-id, product-uuid, firewall, fsync, api-server, balanced-to, and those of hosts/lib/node/new-host.sh. */
+    /** By key: system, size, cluster-id, machine-id, product-uuid, firewall, fsync, api-server, balanced-to, and those of hosts/lib/system/needs.sh. */
     facts: Record<string, string>;
     /** Ports on which a program already listens: "6443/tcp". */
     taken: string[];

@@ -10,7 +10,7 @@ import { ownFindings } from "./ownFindings";
 export type PreparedHost = pulumi.Resource & { config: { name: string }; prepared: HostStep };
 
 /**
- * Warns of what `check` would find on the new hosts, as soon as their first step has ended (hosts/lib/node/new-host.sh).
+ * Warns of what `check` would find on the new hosts, as soon as their first step has ended (hosts/lib/system/needs.sh).
  * @param before has what steps have printed in earlier runs. That is not repeated, because the cause may be gone
  */
 export function warnOfNewHosts(

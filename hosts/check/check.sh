@@ -5,12 +5,9 @@
 #   PLACES    ports of this host that others will connect to: PORT/PROTOCOL, separated by spaces
 #   VISITS    connections that this host will open: lines "PORT/PROTOCOL ADDRESS NAME"
 #   VISITORS  hosts that will connect to this one: lines "PORT/PROTOCOL NAME"
-#   CNI_FILE  the configured add-on's file; may be empty
 #   those of registries.sh
-#   VIRTUAL_IP, INTERFACE, OWN_ADDRESS, PORT, PEERS
-#             load balancers with a virtual IP address: that address, its interface (may be empty), and the addresses of this
-#             load balancer and of the others
-# Prints lines with fields separated by tabs: the findings of lib/node/host-check.sh, and
+#   PEERS     load balancers with a virtual IP address: the addresses of the others
+# Prints lines with fields separated by tabs: the findings of lib/system/needs.sh, and
 #   fact KEY VALUE
 #   taken PORT/PROTOCOL
 #   unreached PORT/PROTOCOL NAME
@@ -33,17 +30,15 @@ export NODE_NAME
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/load-balancer/forward-service.sh"
+. "$STEP_LIB/load-balancer/leftovers.sh"
 . "$STEP_LIB/load-balancer/network.sh"
 . "$STEP_LIB/load-balancer/virtual-ip.sh"
-. "$STEP_LIB/node/containerd-version.sh"
-. "$STEP_LIB/node/host-check.sh"
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/manifests.sh"
-. "$STEP_LIB/node/new-host.sh"
 . "$STEP_LIB/node/registry-cas.sh"
 . "$STEP_LIB/packages/manager.sh"
 . "$STEP_LIB/system/firewall.sh"
-. "$here/../status/disks.sh"
+. "$STEP_LIB/system/needs.sh"
 . "$here/network.sh"
 . "$here/registries.sh"
 . "$here/sources.sh"
@@ -67,22 +62,10 @@ firewalls() {
   if iptables --list-rules INPUT 2>/dev/null | grep -e '^-P INPUT DROP' >/dev/null; then echo iptables; fi
 }
 
-check_role() {
-  if has_joined && [ "$(marked_name)" = "$NODE_NAME" ]; then
-    : # it may be in another cluster: cli/check/judgement.ts compares the cluster ids of all hosts
-  elif [ "$RESET" = yes ]; then
-    finding yellow "what an earlier cluster left on this host will be removed (reset: true)"
-  elif has_joined; then
-    finding red "this host is node $(marked_name) of a cluster" "check its address; a node cannot be renamed"
-  elif is_to_be_adopted; then
-    :
-  else
-    ! is_foreign || finding red "this host belongs to another cluster" "$wipe_advice"
-    ! containerd_is_old || [ "$CONTAINERD_UPGRADE" = yes ] \
-      || finding red "containerd $(containerd_version) is older than 2.0" "set 'containerd: { upgrade: true }', or upgrade it yourself"
-    if [ ! -e "$attempt_marker" ]; then check_new_host; fi
-    check_joining_host
-  fi
+# Without the cluster's CA, a node of the right name counts as ours. cli/check/judgement.ts compares the cluster ids of all hosts.
+will_be_wiped() {
+  [ "${RESET:-}" = yes ] || return 1
+  if has_joined; then [ "$(marked_name)" != "$NODE_NAME" ]; else is_foreign || is_reset_for_remains; fi
 }
 
 # etcd needs 99 of 100 writes on the disk within 10 ms.
@@ -106,16 +89,17 @@ check_disk_of_etcd() {
   [ "$slow" -le 12000 ] || finding yellow "99 of 100 writes reach the disk within $((slow / 1000)) ms, but etcd needs 10 ms" "use an SSD, or a dedicated disk for /var/lib/etcd"
 }
 
-check_virtual_ip() {
-  local interface others advice='set virtualIp.address to an unused address'
+# check_former_holders has found a machine that takes no connections. One that does may be a peer.
+check_other_load_balancers() {
+  local others
   read -ra others <<<"$PEERS"
-  interface=${INTERFACE:-$(interface_of "$OWN_ADDRESS")}
-  check_network "$VIRTUAL_IP" "$interface" "$OWN_ADDRESS" "${others[@]}"
-  [ "$(holder_of "$VIRTUAL_IP" "$PORT" "$interface" "${others[@]}")" = other ] || return 0
-  if leads_to_cluster "$VIRTUAL_IP" "$PORT" 5; then
-    finding yellow "another machine has the virtual IP address $VIRTUAL_IP, and leads to an API server" "if that is a different cluster, $advice"
-  else
-    finding red "another machine has the virtual IP address $VIRTUAL_IP" "$advice"
+  check_peers "$OWN_ADDRESS" "${others[@]}"
+  [ "$(holder_of "$VIRTUAL_IP" "$LOAD_BALANCER_PORT" "$(virtual_ip_interface)" "${others[@]}")" = other ] || return 0
+  if leads_to_cluster "$VIRTUAL_IP" "$LOAD_BALANCER_PORT" 5; then
+    finding yellow "another machine has the virtual IP address $VIRTUAL_IP, and leads to an API server" \
+      "if that is a different cluster, set virtualIp.address to an unused address"
+  elif shares_address "$VIRTUAL_IP" || accepts_connections "$VIRTUAL_IP" "$LOAD_BALANCER_PORT"; then
+    name_other_machine "$VIRTUAL_IP"
   fi
 }
 
@@ -136,26 +120,19 @@ tell_api_servers() {
   fact balanced-to "$(for i in {1..12}; do api_server_at "$ENDPOINT" & done | sort -u | paste -sd ' ')"
 }
 
-check_disks
 tell_facts
-if [ "$ROLE" = load-balancer ]; then
-  if [ -e /etc/kubeadm-ha/nginx.conf ]; then
-    check_boot_services kubeadm-ha-load-balancer kubeadm-ha-health-check
-  else
-    check_new_load_balancer
-  fi
-  check_forwarded_ports
-  if [ -n "${VIRTUAL_IP:-}" ]; then check_virtual_ip; fi
+if will_be_wiped; then
+  finding yellow "what an earlier cluster left on this host will be removed (reset: true)"
+  check_needs used
 else
-  check_system
-  check_boot
-  if has_joined; then check_boot_services containerd kubelet; fi
-  check_role
-  [ "$ROLE" = worker ] || [ "${ETCD:-}" = external ] || has_joined || check_disk_of_etcd
+  check_needs "$(host_stage)"
 fi
+
+# The rest measures, or asks other machines.
+if [ -n "${VIRTUAL_IP:-}" ]; then check_other_load_balancers; fi
+[[ $ROLE == @(worker|load-balancer) || ${ETCD:-} == external ]] || has_joined || check_disk_of_etcd
 listen
 visit
 if [ "$ROLE" != load-balancer ]; then check_sources; fi
-check_names
 if [ "$ROLE" = master ]; then tell_api_servers; fi
 tell_time

@@ -36,8 +36,8 @@ export ETCD=${ETCD:-external}
 . "$STEP_LIB/node/next-boot.sh"
 . "$STEP_LIB/node/static-pods.sh"
 . "$STEP_LIB/packages/manager.sh"
+. "$STEP_LIB/system/disks.sh"
 . "$here/cluster.sh"
-. "$here/disks.sh"
 . "$here/taken-ports.sh"
 use_own_tools "$here/tools"
 

@@ -2,17 +2,18 @@
 # the health check of its backends, which runs whenever nginx does.
 set -euo pipefail
 . "$STEP_LIB/core/cluster-id.sh"
-. "$STEP_LIB/core/finding.sh"
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/load-balancer/forward-service.sh"
+. "$STEP_LIB/load-balancer/leftovers.sh"
+. "$STEP_LIB/load-balancer/network.sh"
 . "$STEP_LIB/load-balancer/nginx.sh"
 . "$STEP_LIB/load-balancer/service.sh"
-. "$STEP_LIB/node/new-host.sh"
 . "$STEP_LIB/packages/manager.sh"
 . "$STEP_LIB/system/cloud-init.sh"
 . "$STEP_LIB/system/firewall.sh"
+. "$STEP_LIB/system/needs.sh"
 . "$STEP_LIB/system/selinux.sh"
 
 readonly host_conf=/etc/kubeadm-ha/load-balancer.conf
@@ -65,12 +66,8 @@ receive_files_for_present_name() {
 receive_file # the cluster's CA
 refuse_other_load_balancer /run/kubeadm-ha/cluster-ca.crt
 receive_files_for_present_name
-if [ ! -e "$nginx_conf" ]; then
-  wait_for_cloud_init
-  refuse_red "$(check_selinux)"
-  report_new_host check_new_load_balancer
-fi
-refuse_red "$(check_forwarded_ports)"
+if [ "$(host_stage)" = new ]; then wait_for_cloud_init; fi
+refuse_unfit_host
 follow_selinux
 follow_firewall load-balancer
 if ! has_built_in_stream; then

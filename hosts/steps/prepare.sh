@@ -13,10 +13,9 @@ set -euo pipefail
 . "$STEP_LIB/node/containerd.sh"
 . "$STEP_LIB/node/containerd-version.sh"
 . "$STEP_LIB/node/dual-stack.sh"
-. "$STEP_LIB/node/host-check.sh"
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/kubelet-arguments.sh"
-. "$STEP_LIB/node/new-host.sh"
+. "$STEP_LIB/node/leftovers.sh"
 . "$STEP_LIB/node/node.sh"
 . "$STEP_LIB/node/patches.sh"
 . "$STEP_LIB/node/shutdown.sh"
@@ -26,6 +25,7 @@ set -euo pipefail
 . "$STEP_LIB/system/cloud-init.sh"
 . "$STEP_LIB/system/firewall.sh"
 . "$STEP_LIB/system/kernel.sh"
+. "$STEP_LIB/system/needs.sh"
 . "$STEP_LIB/system/network-manager.sh"
 . "$STEP_LIB/system/selinux.sh"
 
@@ -88,6 +88,8 @@ delete_own_node() {
 
 wipe_or_refuse() {
   decide "$RESET"
+  if is_reset_for_remains; then action=wipe; fi
+  if [[ $action == *wipe ]]; then refuse_red "$(findings_in_step used)"; fi
   case $action in
     register) create_missing_node ;;
     wipe) wipe ;;
@@ -96,13 +98,11 @@ wipe_or_refuse() {
       wipe
       ;;
   esac
-  refuse_other_name
 }
 
 refuse_skipped_work() {
   refuse_forgotten_adoption
   refuse_missed_phase
-  if [ "$CONTAINERD_UPGRADE" != yes ]; then refuse_old_containerd; fi
   refuse_unfinished_containerd_upgrade
 }
 
@@ -112,8 +112,6 @@ refuse_unfit_changes() {
   refuse_other_node_ip
   refuse_topology_change
   if [ "$ROLE" != master ] || ! can_go_back; then refuse_unsupported_upgrade; fi
-  refuse_unfit_host
-  if is_new_host; then report_new_host check_joining_host; fi
 }
 
 accept_settings() {
@@ -189,6 +187,7 @@ install_or_stage_packages() {
 install_node() {
   install_tools
   set_up_kernel
+  if [ "$(host_stage)" = new ]; then forget_former_checkpoints; fi
   if has_joined; then offer_registry_cas; fi
   install_or_stage_packages
   set_up_services
@@ -212,9 +211,10 @@ elif [ "$ROLE" = master ]; then
   . "$STEP_LIB/etcd/etcd.sh"
 fi
 
-if is_new_host; then wait_for_cloud_init; fi
+if [ "$(host_stage)" = new ]; then wait_for_cloud_init; fi
 refuse_skipped_work
 wipe_or_refuse
+refuse_unfit_host
 refuse_unfit_changes
 accept_settings
 open_host_to_cluster

@@ -4,6 +4,7 @@ set -euo pipefail
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/wait.sh"
+. "$STEP_LIB/load-balancer/leftovers.sh"
 . "$STEP_LIB/load-balancer/network.sh"
 . "$STEP_LIB/load-balancer/nginx.sh"
 . "$STEP_LIB/load-balancer/service.sh"
@@ -62,11 +63,12 @@ refuse_other_port
 mapfile -t others < <(peer_addresses)
 sed -i "s/@INTERFACE@/$(interface_of "$own_address")/" "$keepalived_conf.new"
 device=$(sed -n "s|^ *$address/32 dev ||p" "$keepalived_conf.new")
-refuse_red "$(check_network "$address" "$device" "$own_address" "${others[@]}")"
+refuse_red "$(check_network "$address" "$device" "$own_address" && check_peers "$own_address" "${others[@]}")"
 command -v keepalived >/dev/null || install_service_packages keepalived
 mistakes=$(mistakes_in "$keepalived_conf.new")
 [ -z "$mistakes" ] || die "keepalived does not accept $keepalived_conf.new: $mistakes" "correct the settings under virtualIp, or upgrade keepalived on this host if it lacks a keyword; then run 'pulumi up' again"
 holder=$(holder_of "$address" "$port" "$device" "${others[@]}")
+refuse_red "$(check_former_holders "$address" "$port" "$device")" # one may have come since the first step
 [ "$holder" != other ] || leads_to_this_cluster || die "another machine has the virtual IP address $address" \
   "set virtualIp.address to an unused address. A load balancer that you replace still has it: see 'Change the endpoint' in docs/load-balancer.md"
 mv -f "$keepalived_conf.new" "$keepalived_conf"

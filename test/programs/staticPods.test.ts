@@ -19,7 +19,7 @@ const json = (name: string, containers: object[] = []) =>
 describe("static pods, read with the real kubectl", () => {
     let host: HostFolder;
     beforeEach(() => {
-        host = new HostFolder(undefined, [...allScripts(), "status/status.sh", "status/cluster.sh", "status/disks.sh"]);
+        host = new HostFolder(undefined, [...allScripts(), "status/status.sh", "status/cluster.sh"]);
         mkdirSync(join(host.path, "usr/local/bin"), { recursive: true });
         symlinkSync(join(dirname(kubeadmPath()), "kubectl"), join(host.path, "usr/local/bin/kubectl"));
         host.write(`${manifests}/kube-apiserver.yaml`, yaml("kube-apiserver"));

@@ -8,10 +8,10 @@ import { stepsOf } from "../support/steps/steps";
 describe("prepare: what check would find", () => {
     it("is printed for a host that will join, and not for a node", async () => {
         const cluster = await oneMaster();
-        cluster.shell("w1", "mkdir -p /etc/cni/net.d && touch /etc/cni/net.d/10-calico.conflist");
+        cluster.shell("w1", "mkdir -p /etc/cni/net.d && touch /etc/cni/net.d/87-podman.conflist");
         const said = await cluster.run(...onStacked("w1", "prepare"));
-        assert.match(said, /^yellow\t.*10-calico.conflist\t/m);
-        assert.match(said, /^w1: warning: .*10-calico.conflist/m);
+        assert.match(said, /^yellow\t.*87-podman.conflist\t/m);
+        assert.match(said, /^w1: warning: .*87-podman.conflist/m);
         assert.equal((await cluster.attempt(...onStacked("m1", "prepare"))).stdout, "");
     });
 

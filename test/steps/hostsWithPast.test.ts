@@ -1,7 +1,9 @@
 import { strict as assert } from "node:assert";
 import { assertRefused } from "../support/steps/checks";
 import type { Cluster } from "../support/steps/cluster";
+import { stacked } from "../support/steps/configs";
 import { emptyHosts, oneMaster, onStacked } from "../support/steps/situations";
+import { stepsOf } from "../support/steps/steps";
 
 function fail(cluster: Cluster, host: string, ...programs: string[]): void {
     for (const program of programs) {
@@ -28,6 +30,49 @@ describe("a host that had k3s", () => {
         const cluster = await oneMaster();
         cluster.shell("m1", enable);
         assert.match(await cluster.run(...onStacked("m1", "prepare")), /warning: k3s .* do not uninstall k3s/);
+    });
+});
+
+describe("a host with what a former cluster has left", () => {
+    const withFlannel = (hosts = {}) => stepsOf({ ...stacked({ hosts }), network: { cni: "flannel" } });
+    const remains = ["etc/cni/net.d/10-calico.conflist", "etc/kubernetes/pki/ca.crt"];
+    const creating = (files: string[]) => files.map((file) => `install -D /dev/null /${file}`).join("; ");
+
+    async function having(files: string[], more = ":"): Promise<Cluster> {
+        const cluster = await emptyHosts();
+        cluster.shell("w1", `${creating(files)}; ${more}; mkdir -p /etc/kubeadm-ha; settle`);
+        return cluster;
+    }
+
+    it("is refused with all causes at once", async () => {
+        const cluster = await having(
+            [...remains, "sys/class/net/cni0"],
+            "echo KUBELET_EXTRA_ARGS=--hostname-override=old | install -D /dev/stdin /etc/default/kubelet",
+        );
+        const causes = /failed: .*is called w1; .*ca.crt is left.*10-calico.conflist instead of.*cluster: cni0\n/;
+        await assertRefused(cluster, withFlannel()("w1", "prepare"), causes);
+    });
+
+    it("is wiped with 'reset: true', although it is no node any more", async () => {
+        const cluster = await emptyHosts();
+        await cluster.run(...onStacked("w1", "prepare")); // for the programs that a former node has
+        cluster.shell("w1", creating(remains));
+        assert.match(await cluster.run(...withFlannel({ w1: { reset: true } })("w1", "prepare")), /is prepared/);
+        assert.deepEqual(
+            remains.filter((file) => cluster.host("w1").has(file)),
+            [],
+        );
+    });
+
+    it("is not wiped if it would be refused afterwards", async () => {
+        const cluster = await having(["etc/kubernetes/kubelet.conf"], "systemctl mask containerd.service");
+        await assertRefused(cluster, withFlannel({ w1: { reset: true } })("w1", "prepare"), /systemctl unmask/);
+    });
+
+    it("loses the checkpoint with which kubelet might not start", async () => {
+        const cluster = await having(["var/lib/kubelet/cpu_manager_state"]);
+        await cluster.run(...onStacked("w1", "prepare"));
+        assert.ok(!cluster.host("w1").has("var/lib/kubelet/cpu_manager_state"));
     });
 });
 

@@ -11,7 +11,8 @@ export interface ShellRun {
     stderr: string;
 }
 
-const systemFolders = /\/(etc|opt|proc|run|sys|usr\/lib|usr\/local\/lib|var\/(cache|lib|log))\/|\/usr\/local\/bin\b/g;
+const systemFolders =
+    /\/(etc|opt|proc|run|sys|usr\/lib|usr\/local\/lib|var\/(cache|lib|log))\/|\/usr\/local\/bin\b|\/dev\/kmsg/g;
 
 /** Folder that replaces a host's root. Scripts of hosts/ that run here use its folders instead of this machine's. */
 export class HostFolder {

@@ -1,15 +1,14 @@
 # shellcheck shell=bash
-# Requirements of a virtual IP address for the network. The step `virtual-ip` refuses what `npm run check` reports.
+# Requirements of a virtual IP address for the network.
 
 [[ -v lib_load_balancer_network ]] && return
 readonly lib_load_balancer_network=1
 . "$STEP_LIB/core/finding.sh"
-. "$STEP_LIB/load-balancer/virtual-ip.sh"
 
-# check_network ADDRESS INTERFACE OWN-ADDRESS PEER…: the host can have ADDRESS on that interface if all are in one network, and
+# check_network ADDRESS INTERFACE OWN-ADDRESS: the host can have ADDRESS on that interface if it is in that network, and
 # the network lets hosts announce addresses. INTERFACE may be empty: the one with OWN-ADDRESS.
 check_network() {
-  local peer cloud own
+  local cloud own
   own=$(interface_of "$3")
   if [ -z "$own" ]; then
     finding red "no network interface of this host has the address $3" "set nodeIp of this load balancer to the address at which the other ones reach it"
@@ -17,16 +16,21 @@ check_network() {
   fi
   is_near "$1" "${2:-$own}" || finding red "the virtual IP address $1 is not in the network of this load balancer, $3" \
     "set virtualIp.address to an unused address of that network"
-  for peer in "${@:4}"; do
-    is_near "$peer" "$own" || finding red "the load balancer at $peer is in a different network than this one, $3" "use load balancers in one network"
-  done
-  ! has_address "$1" || grep -qsF " $1/32 dev " "$keepalived_conf" \
-    || finding red "this host has the virtual IP address $1 already, but not from this cluster" \
-      "stop and disable what holds it, such as the keepalived or kube-vip of a former cluster, or set virtualIp.address to an unused address"
   cloud=$(cloud)
   [ -z "$cloud" ] || finding red "this host runs in $cloud, whose networks do not let hosts move an IP address" \
     "use a load balancer of $cloud: set 'endpoint' to its address, and remove virtualIp"
 }
+
+# check_peers OWN-ADDRESS PEER…: the first step does not know them, because a new one would change the settings of all others.
+check_peers() {
+  local peer own
+  own=$(interface_of "$1")
+  for peer in ${own:+"${@:2}"}; do
+    is_near "$peer" "$own" || finding red "the load balancer at $peer is in a different network than this one, $1" "use load balancers in one network"
+  done
+}
+
+virtual_ip_interface() { echo "${VIRTUAL_IP_INTERFACE:-$(interface_of "$OWN_ADDRESS")}"; }
 
 interface_of() { ip -o -4 address show to "$1" | awk '{ print $2; exit }'; }
 

@@ -34,6 +34,8 @@ accepts_connections() { timeout 1 bash -c ": >/dev/tcp/$1/$2" 2>/dev/null; }
 
 has_address() { ip -o -4 address show to "$1" | grep . >/dev/null; }
 
+shares_address() { grep -qsF " $1/32 dev " "$keepalived_conf"; }
+
 # mac_of ADDRESS PORT INTERFACE: prints the MAC address that answers for it in this network; nothing if none does.
 mac_of() {
   ip neigh flush to "$1" dev "$3" 2>/dev/null || true

@@ -3,7 +3,7 @@
 
 [[ -v lib_containerd_version ]] && return
 readonly lib_containerd_version=1
-. "$STEP_LIB/core/say.sh"
+. "$STEP_LIB/core/finding.sh"
 
 containerd_version() { containerd --version | sed 's/^[^ ]* [^ ]* v\?\([0-9.]*\).*/\1/'; }
 
@@ -20,7 +20,9 @@ needs_containerd_repository() {
 
 # kubeadm-ha writes settings of configuration version 3. containerd 1.x refuses or ignores them.
 # Source: containerd, docs/cri/config.md and RELEASES.md
-refuse_old_containerd() {
-  ! containerd_is_old || die "containerd $(containerd_version) is too old: this program needs containerd 2.0 or newer" \
+check_containerd_version() {
+  ! containerd_is_old || finding red "containerd $(containerd_version) is too old: this program needs containerd 2.0 or newer" \
     "set 'containerd: { upgrade: true }', and 'pulumi up' upgrades it, one node after another; or upgrade it yourself (the package containerd.io from Docker's repository, after 'kubectl drain' if this is a node)"
 }
+
+refuse_old_containerd() { refuse_red "$(check_containerd_version)"; }

@@ -1,6 +1,5 @@
 # shellcheck shell=bash
-# Requirements for a host before it becomes a node. `prepare` checks them before its first change, and `npm run check`
-# checks all hosts.
+# Requirements for a host before it becomes a node. lib/system/needs.sh lists which host gets which check.
 # Source: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/install-kubeadm/#before-you-begin
 
 [[ -v lib_host_check ]] && return
@@ -18,20 +17,6 @@ readonly lib_host_check=1
 . "$STEP_LIB/packages/bundle-index.sh"
 . "$STEP_LIB/packages/manager.sh"
 . "$STEP_LIB/system/selinux.sh"
-
-# For a new host, it prints the other findings, of which the program warns.
-refuse_unfit_host() {
-  local found
-  found=$(check_system && check_boot && { ! is_new_host || check_new_host; }) || true
-  refuse_red "$found"
-  say_findings "$found"
-  if is_new_host; then echo "$found"; fi
-}
-
-is_new_host() { [ ! -e "$attempt_marker" ] && ! has_joined && ! is_member_by_hand; }
-
-# A node that works today is not refused.
-check_boot() { if is_new_host; then check_next_boot red; else check_next_boot yellow; fi; }
 
 check_swap() {
   local missing
@@ -77,16 +62,6 @@ elf_architecture() {
     7f454c46*3e00) echo amd64 ;;
     7f454c46*b700) echo arm64 ;;
   esac
-}
-
-check_new_host() {
-  check_size
-  check_cgroups
-  check_selinux
-  check_ports
-  check_ipv6
-  check_etcd_data
-  check_hiding_programs
 }
 
 # Those of a bundle are replaced. The packages put theirs into /usr/bin, which comes later on the PATH.
@@ -149,7 +124,7 @@ ports_of_role() {
     master) echo "$(api_server_port) 10250 10256 10257 10259 $([ "$ETCD" != stacked ] || echo 2379 2380 2381)" ;;
     worker) echo 10250 10256 ;;
     etcd) echo 2379 2380 ;;
-    load-balancer) echo "${ENDPOINT##*:}" ;;
+    load-balancer) echo "$LOAD_BALANCER_PORT" ;;
   esac
 }
 
@@ -166,4 +141,15 @@ check_etcd_data() {
   [[ $ROLE-${ETCD:-} =~ ^(master-stacked|etcd-)$ ]] && [ ! -e "$own_data_marker" ] || return 0
   found=$(foreign_etcd_data)
   [ -z "$found" ] || finding red "there is data of another etcd in $etcd_data: $found" "move it, or remove it if it is not needed"
+}
+
+check_endpoint_name() {
+  local name=${ENDPOINT%:*}
+  timeout 10 getent ahosts "${name//[\[\]]/}" >/dev/null || finding red "$name, the cluster's endpoint, does not resolve" "add it to DNS, or to /etc/hosts of all hosts"
+}
+
+# An address with a lifetime is "dynamic". Source: ip-address(8)
+tell_addresses() {
+  command -v ip >/dev/null || return 0
+  fact addresses "$(ip -4 -oneline address show | awk '{ sub(/\/.*/, "", $4); print $4 (/ dynamic / ? ",leased" : ",fixed") }' | paste -sd ' ')"
 }

@@ -65,14 +65,14 @@ refuse_other_role() {
 }
 
 # Needs NODE_NAME from the present configuration.
-refuse_other_name() {
+check_node_name() {
   local name=$NODE_NAME
   if has_joined; then
     name=$(marked_name)
-  elif is_member_by_hand; then
-    name=$(kubelet_name)
+  elif is_to_be_adopted; then
+    name=$(kubelet_name) || name="(kubelet's certificate cannot be read)"
   fi
-  [ "$name" = "$NODE_NAME" ] || die "this host is node $name of the cluster, and the configuration calls it $NODE_NAME" \
+  [ "$name" = "$NODE_NAME" ] || finding red "this host is node $name of the cluster, and the configuration calls it $NODE_NAME" \
     "check the host's address; to rename a node, remove $name from the configuration, run 'pulumi up', then add the host as $NODE_NAME"
 }
 

@@ -7,7 +7,6 @@
 readonly lib_preflight=1
 . "$STEP_LIB/core/finding.sh"
 . "$STEP_LIB/node/host-check.sh"
-. "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/packages/tools.sh"
 
 check_kubeadm_preflight() {
@@ -15,19 +14,7 @@ check_kubeadm_preflight() {
   for program in cp losetup mount; do
     command -v "$program" >/dev/null || is_ignored "fileexisting-$program" || finding red "the program $program is missing, and kubeadm needs it" "install it"
   done
-  if [ ! -e "$attempt_marker" ]; then check_files_of_kubeadm; fi
   is_ignored systemverification || check_kernel_options
-}
-
-# With kubelet.conf, or the manifest of the API server or etcd, a host counts as that of another cluster.
-check_files_of_kubeadm() {
-  local file files=(bootstrap-kubelet.conf)
-  ! is_foreign || return 0
-  if [ "$ROLE" = master ]; then files+=(manifests/kube-{controller-manager,scheduler}.yaml); else files+=(pki/ca.crt); fi
-  for file in "${files[@]}"; do
-    [ ! -e "/etc/kubernetes/$file" ] || is_ignored "fileavailable--etc-kubernetes-${file//\//-}" \
-      || finding red "/etc/kubernetes/$file is left from another cluster, and kubeadm would refuse it" "remove it"
-  done
 }
 
 check_kernel_options() {

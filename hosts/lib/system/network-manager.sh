@@ -13,7 +13,7 @@ readonly network_manager_conf=/etc/NetworkManager/conf.d/kubeadm-ha.conf
 network_manager_runs() { systemctl --quiet is-active NetworkManager 2>/dev/null; }
 
 check_network_manager() {
-  [ -n "${NETWORK_MANAGER:-}" ] || [ "$ROLE" = etcd ] || ! network_manager_runs \
+  [ -n "${NETWORK_MANAGER:-}" ] || ! network_manager_runs \
     || finding yellow "NetworkManager runs, and may change the interfaces of the pod network" "set 'networkManager: unmanaged', or 'networkManager: keep' if you have excluded them"
 }
 

@@ -106,7 +106,9 @@ export class Sandbox {
         for (const tool of tools) {
             symlinkSync(chosen.get(tool) ?? systemProgram(tool), join(this.path, "bin", tool));
         }
-        symlinkSync(systemProgram("openssl"), join(this.path, "bin/real-openssl"));
+        for (const program of ["df", "openssl"]) {
+            symlinkSync(systemProgram(program), join(this.path, `bin/real-${program}`));
+        }
     }
 
     private addBundle(version: string): void {
@@ -139,6 +141,7 @@ export class Sandbox {
             throw new Error("hosts/step sets PATH in an unknown way, so it might run this machine's programs");
         }
         host.write("scripts/step", step.replace(ownPath, ""));
+        host.write("dev/kmsg", "");
         host.write("etc/machine-id", `machine-${name}\n`);
         host.write("etc/ssl/certs/ca-certificates.crt", "\n");
         host.write("proc/meminfo", "MemTotal: 4194304 kB\n");
@@ -146,6 +149,7 @@ export class Sandbox {
         host.write("proc/1/comm", "systemd\n");
         host.write("proc/stat", "btime 0\n");
         host.write("proc/sys/kernel/random/boot_id", "boot-0\n");
+        host.write("sys/class/net/eth0", "");
         host.write("sys/fs/cgroup/cgroup.controllers", "cpuset cpu memory pids\n");
         for (const folder of ["modules-load.d", "sysctl.d", "systemd/system"]) {
             mkdirSync(join(host.path, "etc", folder), { recursive: true });

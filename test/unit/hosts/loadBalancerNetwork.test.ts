@@ -6,7 +6,6 @@ const world = `
     ip() {
       case "$*" in
         *"show to 192.0.2.9") echo "2: eth0 inet 192.0.2.9/24 scope global eth0" ;;
-        *"show to 192.0.2.101") echo "2: eth0 inet 192.0.2.101/32 scope global eth0" ;;
         *"get 192.0.2."*) echo "\${*: -1} dev eth0 src 192.0.2.9" ;;
         *get*198*) echo "\${*: -1} via 192.0.2.1 dev eth0 src 192.0.2.9" ;;
         *get*) return 2 ;; # there is no route
@@ -43,12 +42,6 @@ describe("network of a virtual IP address", () => {
         );
     });
 
-    it("is refused if the host has the address from another program", () => {
-        assert.match(found("192.0.2.101 '' 192.0.2.9"), /^red\tthis host has .* already, but not from this cluster/);
-        host.write("etc/kubeadm-ha/keepalived.conf", "        192.0.2.101/32 dev eth0\n");
-        assert.equal(found("192.0.2.101 '' 192.0.2.9"), "");
-    });
-
     // Source: systemd, src/basic/virt.c (AWS, Google Cloud); cloud-init, tools/ds-identify (Azure)
     for (const [cloud, identity] of [
         ["AWS", "sys_vendor Amazon EC2"],
@@ -61,7 +54,8 @@ describe("network of a virtual IP address", () => {
     }
 
     function found(args: string, identity = ""): string {
-        const { status, stdout, stderr } = host.run(["load-balancer/network"], `${world}\ncheck_network ${args}`, {
+        const script = `${world}\nset -- ${args}; check_network "\${@:1:3}"; check_peers "\${@:3}"`;
+        const { status, stdout, stderr } = host.run(["load-balancer/network"], script, {
             env: { DMI: identity },
         });
         assert.equal(status, 0, stderr);

@@ -16,7 +16,7 @@ describe("warnings about a new host", () => {
     afterEach(() => host.remove());
 
     function warnings(script, env = {}, changes = {}) {
-        const { status, stdout, stderr } = host.run(["node/new-host"], script, {
+        const { status, stdout, stderr } = host.run(["system/needs"], script, {
             env: { ROLE: "worker", PACKAGES: "apt", ...env },
         });
         assert.equal(status, 0, stderr);
@@ -54,8 +54,9 @@ describe("warnings about a new host", () => {
     it("name what kubeadm's preflight checks would refuse, unless these are ignored", () => {
         host.write("etc/kubernetes/pki/ca.crt", "");
         host.write("proc/sys/kernel/osrelease", "0.0-test\n");
-        const script = 'command() { [ "$2" != losetup ]; }; modprobe() { false; }; check_kubeadm_preflight';
-        assert.match(warnings(script), /losetup is missing[\s\S]*ca.crt is left[\s\S]*configuration cannot be read/);
+        const script =
+            'command() { [ "$2" != losetup ]; }; modprobe() { false; }; check_kubeadm_preflight; check_former_files';
+        assert.match(warnings(script), /losetup is missing.*configuration cannot be read.*ca.crt is left/s);
         writeFileSync(
             join(host.path, "proc/config.gz"),
             gzipSync("CONFIG_NAMESPACES=y\nCONFIG_NET_NS=m\n# CONFIG_PID_NS is not set\n"),
@@ -80,24 +81,6 @@ describe("warnings about a new host", () => {
         assert.match(hiding({ KUBERNETES_VERSION: "1.37.2" }), /bin\/kubeadm is not version 1.37.2, and would hide/);
         assert.equal(hiding({ KUBERNETES_VERSION: "1.30.0" }), "");
         assert.equal(hiding({ KUBERNETES_VERSION: "1.37.2", PACKAGES: "bundle" }), "");
-    });
-
-    it("name a drop-in that moves kubelet's data", () => {
-        host.write("sys/class/net/eth0", "");
-        host.write(
-            "etc/systemd/system/kubelet.service.d/20-data.conf",
-            'Environment="KUBELET_EXTRA_ARGS=--root-dir=/data"\n',
-        );
-        assert.match(warnings("check_leftovers"), /20-data\.conf sets --root-dir/);
-    });
-
-    it("name nothing that no step would notice", () => {
-        host.write("etc/default/kubelet", "# KUBELET_EXTRA_ARGS=--root-dir=/data\n");
-        host.write("sys/class/net/eth0", "");
-        assert.equal(warnings("check_leftovers"), "");
-        const unresolved = (ROLE) => warnings("timeout() { false; }; check_names", { ROLE, ENDPOINT: "api.test:6443" });
-        assert.match(unresolved("worker"), /does not resolve/);
-        assert.equal(unresolved("load-balancer") + unresolved("etcd"), "");
     });
 
     it("name settings by their whole path", () => {

@@ -53,13 +53,4 @@ describe("what hosts tell about the pod network", () => {
             tell_pod_facts`);
         assert.equal(told, "192.0.2.0/24,attached 10.0.0.0/8,routed 172.16.0.0/12,routed\n");
     });
-
-    it("reports the links that Calico's pods have left", () => {
-        const told = bash(`STEP_LIB=lib STEP_NAME=test; . lib/node/new-host.sh
-            files_in() { :; }
-            find() { printf '%s\\n' eth0 cni0 cni01 cali0123456789a; }
-            finding() { echo "$2"; }
-            check_leftovers`);
-        assert.match(told, /former cluster: cni0 cali0123456789a$/m);
-    });
 });

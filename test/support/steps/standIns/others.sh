@@ -42,6 +42,7 @@ case $call in
   'nproc ') number=2 reply processors ;;
   'hostname -I') reply addresses ;;
   'df --output=avail '*) free=$(cat "$cluster/free.$HOST" 2>/dev/null || echo 100000000000) reply free-space ;;
+  'df --block-size=1K '*) exec real-df "$@" ;;
   'ss --no-header --listening '*) reply no-listener ;;
   'nft list table inet kubeadm_ha') [ -e "$cluster/closed.$HOST" ] || reply no-table ;;
   'nft list table '*) reply no-table ;;

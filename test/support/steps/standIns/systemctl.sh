@@ -16,6 +16,7 @@ case $* in
   'show --property MainPID --value containerd') process=$(<"$cluster/services/$HOST.containerd") reply service-process ;;
   'show --property FragmentPath,DropInPaths --value kubelet') printf %s "$HOST_ROOT" && reply service-files ;;
   'show --property ExecStart,Environment,EnvironmentFiles,FragmentPath,DropInPaths kubelet') show_kubelet_unit ;;
+  'is-enabled '*) if [ -e "$cluster/enabled/$HOST.$2" ]; then echo enabled; else echo disabled && false; fi ;; # systemctl(1)
   daemon-reload | 'reset-failed '*) ;;
   'enable '*) for service in "${@:2}"; do : >"$cluster/enabled/$HOST.$service"; done ;;
   'disable --now '*) rm -f "$cluster/enabled/$HOST.$3" && stop_service "$3" ;;
