@@ -137,6 +137,14 @@ describe("rollback of a finished upgrade", function () {
 
     it("keeps the snapshot from before the upgrade when it is reverted", async () => goForward(await withMasterBack()));
 
+    it("does not take its own manifests for edits by hand when it is interrupted and reverted", async () => {
+        const cluster = await withWorkerBack();
+        await cluster.interrupt(back("m1", "maintain")[0], /replace_kubelet\|run systemctl start kubelet/);
+        for (const step of forward("m1", "prepare", "stage", "maintain")) {
+            assert.doesNotMatch(await cluster.run(step), /edit by hand/);
+        }
+    });
+
     it("changes no master before kube-proxy", async () => {
         const cluster = await withWorkerBack();
         cluster.shell(

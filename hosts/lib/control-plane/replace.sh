@@ -77,4 +77,5 @@ put_files_of() {
   for file in "$1"/*.yaml; do
     if [ -e "$file" ] && ! cmp -s "$file" "$manifests/${file##*/}"; then put_manifest "$file"; fi
   done
+  save_record
 }

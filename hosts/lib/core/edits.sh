@@ -13,26 +13,58 @@ readonly lib_edits=1
 readonly accepted_edits=/var/lib/kubeadm-ha/settings-accepted edits=/run/kubeadm-ha/edits
 # Has each edited version of a file, below its whole path.
 readonly edited_files=/var/lib/kubeadm-ha/settings-edited
-readonly announced_edits=/run/kubeadm-ha/announced-edits settings_after_interruption=/run/kubeadm-ha/present-settings
+readonly announced_edits=/run/kubeadm-ha/announced-edits listed_settings=/run/kubeadm-ha/present-settings
 # With `drift: true`, steps get the number of times that the user has asked to revert changes by hand.
 readonly requested_reverts=/run/kubeadm-ha/repairs known_reverts=/var/lib/kubeadm-ha/settings-reverts
 
-# Runs before begin_record. What has changed since a step was killed may be its work, or that of a person.
-note_edits_since_interruption() {
-  [[ -s $recorded_before && -e $accepted_edits ]] || return 0
-  mkdir -p "${edits%/*}"
-  present_settings >"$settings_after_interruption"
-  grep -vxFf "$recorded_before" "$settings_after_interruption" | sed 's/$/\tunknown/' >>"$accepted_edits"
+# For `idly` (wait.sh).
+around_wait=outside_record
+
+# Runs before begin_record.
+begin_edits() {
+  [ -d "${recorded%/*}" ] || return 0
+  present_settings >"$listed_settings"
+  [[ -e $accepted_edits && -s $recorded ]] || guess_accepted_edits >>"$accepted_edits"
+  if is_record_open; then end_open_record || true; fi
+  note_edits "$listed_settings"
 }
 
-# Runs after begin_record. On a full disk, a copy may be missing: announce_revert then refuses.
-begin_edits() {
+# note_edits SETTINGS: on a full disk, a copy may be missing. announce_revert then refuses.
+note_edits() {
   local file
-  [ -s "$recorded_before" ] || return 0
-  [[ -e $accepted_edits && -s $recorded ]] || guess_accepted_edits >>"$accepted_edits"
-  mkdir -p "${edits%/*}"
-  list_edits >"$edits"
+  list_edits "$1" >"$edits"
   while IFS=$'\t' read -r file _; do keep_edit "$file" || true; done <"$edits"
+}
+
+# What has changed since a step was killed may be its work, or that of a person. A step that has found the disk full has left its result.
+end_open_record() {
+  [ -s "$unsaved_after" ] || grep -vxFf "$recorded_before" "$listed_settings" | sed 's/$/\tunknown/' >>"$accepted_edits"
+  end_record
+}
+
+# outside_record COMMAND…: runs a command that writes no setting, so what changes meanwhile is an edit. A subshell may run beside
+# a command that does write.
+outside_record() {
+  local left_settings exit_trap status_outside=0
+  if [ "$BASHPID" != $$ ] || ! is_record_open; then
+    "$@"
+    return
+  fi
+  left_settings=$(present_settings)
+  if [ "$left_settings" = "$(<"$recorded_before")" ]; then
+    rm -f "$recorded_before"
+  else
+    end_edits
+    end_record || true
+  fi
+  # If the step ends meanwhile, its trap may put files back.
+  exit_trap=$(trap -p EXIT)
+  eval "${exit_trap/#"trap -- '"/"trap -- 'begin_record; "}"
+  "$@" || status_outside=$?
+  eval "$exit_trap"
+  begin_record
+  [ "$left_settings" = "$(<"$unsaved_before")" ] || note_edits "$unsaved_before" 2>>"$STEP_LOG" || true
+  return "$status_outside"
 }
 
 # Until 0.5.0, accept-changes left only its log. Each file that is older may have been edited, and so may any file of a host
@@ -44,12 +76,10 @@ guess_accepted_edits() {
     if [[ ! -s $recorded || -n $(find "${STEP_LOG%/*}" -name 'accept-changes.log*' -newer "$file") ]]; then
       printf '%s\t%s\tunknown\n' "$file" "$digest"
     fi
-  done <"$recorded_before"
+  done <"$listed_settings"
 }
 
 list_edits() {
-  local now=$settings_after_interruption
-  [ -e "$now" ] || now=$recorded_before
   awk -F '\t' -v OFS='\t' '
     FILENAME == ARGV[1] { original[$1, $2] = $3; files[$1]; next }
     length($2) != 64 { next }
@@ -62,7 +92,7 @@ list_edits() {
         if ((file, present) in original) print file, present, original[file, present]
         else if (hasRecord && present != former) print file, present, (file, former) in original ? original[file, former] : former
       }
-    }' "$accepted_edits" "$now" <(cat "$recorded" 2>/dev/null)
+    }' "$accepted_edits" "$1" <(cat "$recorded" 2>/dev/null)
 }
 
 # edit_of FILE: prints "EDITED<tab>ORIGINAL", or nothing.
@@ -123,10 +153,11 @@ note_announced() { echo "$1" >>"$announced_edits"; }
 # Names the edited files that the step has changed without an announcement.
 end_edits() {
   local file
-  [ -s "$edits" ] || return 0
+  [ -s "$edits" ] && is_record_open || return 0
   while IFS=$'\t' read -r file _; do
     if [[ -e $file && -e $(copy_of_edit "$file") ]] && ! is_edited "$file" && ! grep -qsxF "$file" "$announced_edits"; then
       say "warning: has reverted $(edit_in_words "$file")"
+      note_announced "$file"
     fi
   done <"$edits"
 }

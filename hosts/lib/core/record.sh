@@ -1,13 +1,16 @@
 # shellcheck shell=bash
-# What the steps have set up on this host. Each step records the settings that it changes. `npm run status` compares the
-# record with the present settings, and so finds what other people or programs have changed.
+# What the steps have set up on this host. The record is open while a step may write settings, and takes up what changes in that
+# time. `status` compares it with the present settings, and so finds what other people or programs have changed.
 
 [[ -v lib_record ]] && return
 readonly lib_record=1
+. "$STEP_LIB/core/disk.sh"
 . "$STEP_LIB/core/own-tools.sh"
 
-# Lines "SETTING<tab>VALUE". settings-before is from before a step that runs, or that has not finished.
+# Lines "SETTING<tab>VALUE". settings-before exists while the record is open, and has the settings of that time's beginning.
 readonly recorded=/var/lib/kubeadm-ha/settings recorded_before=/var/lib/kubeadm-ha/settings-before
+# In memory, where they wait for the next step if the disk is full.
+readonly unsaved_before=/run/kubeadm-ha/unsaved-before unsaved_after=/run/kubeadm-ha/unsaved-after
 # Has a copy of each recorded file, below its whole path. `repair` restores them (recorded-settings.sh).
 readonly recorded_files=/var/lib/kubeadm-ha/settings-files
 
@@ -39,18 +42,40 @@ present_settings() {
   } 2>/dev/null | sort
 }
 
-# Does nothing on a new host: a step that only looks leaves no files there. An earlier step that was killed has changed
-# settings, too, so its settings-before stays.
+# A link has lost its target if the host has rebooted with a full disk.
+is_record_open() { [[ -e $recorded_before || -L $recorded_before ]]; }
+
+# Does nothing on a new host: a step that only looks leaves no files there.
 begin_record() {
-  [ -d "${recorded%/*}" ] && [ ! -s "$recorded_before" ] || return 0
-  present_settings >"$recorded_before.tmp" && mv -f "$recorded_before.tmp" "$recorded_before"
+  rm -f "$unsaved_after"
+  [ -d "${recorded%/*}" ] && ! is_record_open || return 0
+  present_settings >"$unsaved_before"
+  { cp "$unsaved_before" "$recorded_before.tmp" && put_marker "$recorded_before"; } 2>/dev/null \
+    || ln -s "$unsaved_before" "$recorded_before" || forget_record # a short link needs no block of the disk
 }
 
-# Records what has changed since begin_record. Other differences stay visible.
+# Records what has changed since begin_record. Other differences stay visible. If this fails, the record stays open.
 end_record() {
   [ -d "${recorded%/*}" ] || return 0
-  present_settings >"$recorded.now" || return 1
-  if [ -s "$recorded" ] && [ -s "$recorded_before" ]; then
+  [ -s "$unsaved_after" ] || present_settings >"$unsaved_after"
+  if is_record_open || [ ! -s "$recorded" ]; then
+    # A file that a power loss has emptied would look like an edit.
+    { grep -vxFf "$recorded_before" "$unsaved_after" | cut -f1 | grep -v ^/proc/ | xargs --no-run-if-empty sync --data; } 2>/dev/null || true
+    updated_record >"$recorded.new" && mv -f "$recorded.new" "$recorded" || return 1
+  fi
+  copy_recorded_files 2>/dev/null || true # only a repair would miss them
+  rm -f "$recorded_before" "$unsaved_before" "$unsaved_after"
+}
+
+# Records what the step has written so far, so that no interruption leaves a doubt about it.
+save_record() {
+  is_record_open || return 0
+  end_record || true
+  begin_record
+}
+
+updated_record() {
+  if [[ -s $recorded && -s $recorded_before ]]; then
     awk -F '\t' '
       FILENAME == ARGV[1] { before[$1] = $2; next }
       FILENAME == ARGV[2] { now[$1] = $2; next }
@@ -59,13 +84,10 @@ end_record() {
         for (setting in before) if (!(setting in now)) delete recorded[setting]
         for (setting in now) if (now[setting] != before[setting]) recorded[setting] = now[setting]
         for (setting in recorded) print setting "\t" recorded[setting]
-      }' "$recorded_before" "$recorded.now" "$recorded" >"$recorded.new" || return 1
+      }' "$recorded_before" "$unsaved_after" "$recorded"
   else
-    cp "$recorded.now" "$recorded.new" || return 1
+    cat "$unsaved_after"
   fi
-  mv -f "$recorded.new" "$recorded"
-  copy_recorded_files 2>/dev/null || true # only a repair would miss them
-  rm -f "$recorded.now" "$recorded_before"
 }
 
 # A file that was changed by hand keeps its copy. Only the values of files are digests.
@@ -79,7 +101,7 @@ copy_recorded_files() {
     END {
       for (file in copy) if (!(file in recorded)) print "remove", file
       for (file in recorded) if (length(recorded[file]) == 64 && now[file] == recorded[file] && copy[file] != now[file]) print "copy", file
-    }' "$recorded.now" "$recorded" - | while read -r action file; do
+    }' "$unsaved_after" "$recorded" - | while read -r action file; do
     if [ "$action" = copy ]; then cp --dereference --preserve=mode --parents "$file" "$recorded_files"; else rm -f "$recorded_files$file"; fi
   done
 }
@@ -88,9 +110,9 @@ copy_recorded_files() {
 forget_record() { rm -rf "$recorded_files" "$recorded" "$recorded".* "$recorded_before" "$recorded_before".*; }
 
 # Prints "changed SETTING", "missing SETTING" or "new SETTING" for each difference from the record. Prints nothing while
-# a step runs, or if there is no record yet.
+# the record is open, or if there is none yet.
 changes_by_hand() {
-  [ -s "$recorded" ] && [ ! -e "$recorded_before" ] || return 0
+  [ -s "$recorded" ] && ! is_record_open || return 0
   present_settings | awk -F '\t' '
     FILENAME == ARGV[1] { recorded[$1] = $2; next }
     !($1 in recorded) { print "new " $1 }

@@ -4,16 +4,24 @@
 readonly lib_wait=1
 . "$STEP_LIB/core/say.sh"
 
-# within SECONDS COMMAND…: retries the command until it succeeds; returns 1 if the time is over first. After ten quick tries,
-# the pause grows to a second: the tries take CPU time from the program that they wait for.
+# idly COMMAND…: runs a command that takes time, and writes none of the host's settings (edits.sh).
+idly() { ${around_wait:+"$around_wait"} "$@"; }
+
+# within SECONDS COMMAND…: retries the command until it succeeds; returns 1 if the time is over first.
 within() {
-  local end=$((SECONDS + $1)) failed_tries=0 tenths=2
-  shift
-  until "$@" >/dev/null 2>&1; do
-    [ "$SECONDS" -lt "$end" ] || return 1
+  local end=$((SECONDS + $1))
+  "${@:2}" >/dev/null 2>&1 || idly retry_until "$end" "${@:2}"
+}
+
+# After ten quick tries, the pause grows to a second: the tries take CPU time from the program that they wait for.
+retry_until() {
+  local failed_tries=0 tenths=2
+  while [ "$SECONDS" -lt "$1" ]; do
     if ((++failed_tries > 10 && tenths < 10)); then tenths=$((tenths + 1)); fi
     sleep "$((tenths / 10)).$((tenths % 10))"
+    ! "${@:2}" >/dev/null 2>&1 || return 0
   done
+  return 1
 }
 
 # within_or_log SECONDS COMMAND…: like `within`, with a last try that writes the command's errors to the log.
@@ -32,9 +40,10 @@ waiting_until() {
 wait_until() { waiting_until "$2" within_or_log "$1" "${@:3}" || die "timed out after $1 s while waiting until $2"; }
 
 # steady SECONDS COMMAND…: checks that the command succeeds all that time.
-steady() {
-  local end=$((SECONDS + $1))
-  while [ "$SECONDS" -lt "$end" ]; do
+steady() { idly succeeds_until $((SECONDS + $1)) "${@:2}"; }
+
+succeeds_until() {
+  while [ "$SECONDS" -lt "$1" ]; do
     "${@:2}" || return 1
     sleep 0.5
   done
