@@ -52,6 +52,7 @@ reboot_host() {
   write_out
   mark_round "$generation" "$(boot_id)"
   reboot_after_step
+  if has_control_plane; then keep_lock_for_reboot; fi
   say "reboots. If it does not come back, the round stops here: start it, or set 'lost: true' on it; then run 'pulumi up' again"
 }
 

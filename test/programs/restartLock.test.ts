@@ -42,11 +42,11 @@ describe("the lock for restarts, in a real etcd", function () {
     });
 
     /** Starts a step that takes the lock, and releases it when its stdin ends. */
-    function start(name: string) {
+    function start(name: string, last = ":") {
         const script = `set -euo pipefail; . "$STEP_LIB/etcd/restart-lock.sh"; rm -f "$held_lock"
             (hold_restart_lock); hold_restart_lock
             if [ -e "$held_lock" ]; then echo holds; else echo "goes on"; fi
-            cat; release_restart_lock`;
+            cat; ${last}; release_restart_lock`;
         const env = { ...process.env, ...hosts[name].environment, no_proxy: "*" };
         const step = spawn("bash", ["--norc", "-c", script], { env });
         steps.push(step);
@@ -65,6 +65,24 @@ describe("the lock for restarts, in a real etcd", function () {
         const second = start("m2");
         assert.match(await Promise.race([second.said, second.outcome]), /^m2: waits for the step test on m1,/);
         await release(first);
+        assert.equal(await second.outcome, "holds");
+        await release(second);
+    });
+
+    it("outlasts the step that reboots a host, until that host ends it or takes it again", async () => {
+        const run = (name: string, script: string) =>
+            hosts[name].run(["etcd/restart-lock"], script, { env: { no_proxy: "*" } });
+        const reboot = async () => {
+            const patch = start("m1", "keep_lock_for_reboot");
+            assert.equal(await patch.outcome, "holds");
+            await release(patch);
+        };
+        await reboot();
+        await reboot();
+        assert.equal(run("m3", "end_lock_for_reboot").status, 0);
+        const second = start("m2");
+        assert.match(await Promise.race([second.said, second.outcome]), /^m2: waits for the reboot of m1,/);
+        assert.equal(run("m1", "end_lock_for_reboot").status, 0);
         assert.equal(await second.outcome, "holds");
         await release(second);
     });

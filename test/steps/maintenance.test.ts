@@ -6,6 +6,7 @@ import { external, stacked, versions } from "../support/steps/configs";
 import { describeChange } from "../support/steps/describeChange";
 import { isAboutToReboot, offer, rebootIfRequested, rebootsOf, upgradedOn } from "../support/steps/maintenance";
 import {
+    externalCluster,
     oneMaster,
     preparedMaster,
     type Situation,
@@ -160,6 +161,16 @@ describe("a round of maintenance", function () {
         const cluster = await stackedCluster();
         cluster.switchOff("m3");
         await assertRefused(cluster, rebooting("m1", "patch"), /the etcd member of m3 does not answer/);
+    });
+
+    it("keeps the lock for restarts until a master with an external etcd is back from its reboot", async () => {
+        const cluster = await externalCluster();
+        const on = round({ generation: 1, packages: "none", reboot: "always" }, external());
+        await cluster.run(...on("m1", "patch"));
+        assert.equal(atob(cluster.read("lock").split(" ")[1] ?? ""), "the reboot of m1");
+        rebootIfRequested(cluster, "m1");
+        await cluster.run(...on("m1", "resume"));
+        assert.equal(cluster.read("lock"), "");
     });
 
     it("is refused if a package source cannot be read", async () => {

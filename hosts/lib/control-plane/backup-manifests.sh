@@ -101,6 +101,7 @@ upgraded_etcd_serves() {
 # Healthy new manifests stay, and the change continues from there.
 mend_manifests() {
   ! waiting_until "the control plane of this host is healthy" within 60 control_plane_healthy || return 0
+  hold_restart_lock # its etcd member may work
   if [ "$ETCD" = stacked ] && own_member_serves && ! within 20 no_other_member_is_dead; then
     say "its control plane is not healthy after an interrupted change, and stays as it is while another etcd member is down"
     return

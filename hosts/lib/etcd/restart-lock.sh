@@ -6,45 +6,75 @@
 [[ -v lib_restart_lock ]] && return
 readonly lib_restart_lock=1
 . "$STEP_LIB/core/say.sh"
+. "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/node/manifests.sh"
 
 # /kubeadm-ha/restart-lock, in base64.
 readonly lock_key=L2t1YmVhZG0taGEvcmVzdGFydC1sb2Nr
-readonly lease_seconds=30 longest_wait_for_lock=900
+readonly lease_seconds=30 reboot_lease_seconds=600 longest_wait_for_lock=900
 # Has the variables for release_restart_lock, because a subshell may take the lock.
 readonly held_lock=/run/kubeadm-ha/restart-lock
 
 # Takes the lock until hosts/step ends. Without a quorum, or in a full etcd, nobody can have it, and a recovery must go on.
 hold_restart_lock() {
-  local lock_urls lock_tls lease holder='' waits_for='' began=$SECONDS silent_since=$SECONDS patience=10
+  local lock_urls lock_tls lease holder holder_lease
   [ ! -e "$held_lock" ] || return 0
   find_lock_servers || return 0
+  try_restart_lock || idly await_restart_lock || return 0
+  renew_restart_lock </dev/null &>/dev/null 9>&- &
+  local renewer=$!
+  declare -p lock_urls lock_tls lease renewer >"$held_lock"
+}
+
+await_restart_lock() {
+  local waits_for='' began=$SECONDS silent_since=$SECONDS patience=10
   if [ -e "$held_lock.given-up" ]; then patience=0; fi
-  until try_restart_lock; do
-    if [ -n "$holder" ]; then
+  while true; do
+    if [ "$holder" = "$(own_reboot)" ]; then
+      revoke_lease "$holder_lease"
+    elif [ -n "$holder" ]; then
       [ "$holder" = "$waits_for" ] || say "waits for $holder, which takes a master or an etcd member out of service"
       # With two members, its restart costs the quorum.
       waits_for=$holder silent_since=$SECONDS patience=300
     elif [ $((SECONDS - silent_since)) -ge "$patience" ]; then
       log_line "goes on without the lock for restarts, because etcd accepts no writes"
       touch "$held_lock.given-up"
-      return 0
+      return 1
     fi
     [ $((SECONDS - began)) -lt "$longest_wait_for_lock" ] \
       || die "$waits_for still has a master or an etcd member out of service after $((longest_wait_for_lock / 60)) minutes" "wait until it has ended, $then_repeat"
     sleep 2
+    ! try_restart_lock || return 0
   done
-  renew_restart_lock </dev/null &>/dev/null 9>&- &
-  local renewer=$!
-  declare -p lock_urls lock_tls lease renewer >"$held_lock"
 }
 
 release_restart_lock() {
   # shellcheck disable=SC1090
   . "$held_lock"
   kill "$renewer" 2>/dev/null || true
-  ask_lock_servers lease/revoke "{\"ID\":\"$lease\"}" >/dev/null || true # it expires anyway
+  revoke_lease "$lease"
 }
+
+# Nothing can renew a lease while this host reboots, so the lock gets a long one. Its Node stays Ready for a minute, and so would
+# mislead the checks of another master.
+keep_lock_for_reboot() {
+  local lock_urls lock_tls lease renewer short_lease
+  [ -e "$held_lock" ] || return 0
+  # shellcheck disable=SC1090
+  . "$held_lock"
+  short_lease=$lease
+  { grant_lease "$reboot_lease_seconds" && put_lock_if "\"target\":\"LEASE\",\"lease\":\"$short_lease\"" "$(own_reboot)"; } \
+    || log_line "reboots without the lock for restarts, because etcd accepts no writes"
+}
+
+end_lock_for_reboot() {
+  local lock_urls lock_tls holder holder_lease
+  find_lock_servers || return 0
+  read_holder "$(ask_lock_servers kv/range "{\"key\":\"$lock_key\"}")"
+  [ "$holder" != "$(own_reboot)" ] || revoke_lease "$holder_lease"
+}
+
+own_reboot() { echo "the reboot of $(host_name)"; }
 
 renew_restart_lock() {
   # Unlike sleep, this pause leaves no process behind.
@@ -70,19 +100,32 @@ find_lock_servers() {
 
 # Sets lease. If it fails, holder names the step that has the lock, and is empty if etcd does not tell.
 try_restart_lock() {
-  local answer own
   holder=''
-  answer=$(ask_lock_servers lease/grant "{\"TTL\":$lease_seconds}") && [[ $answer =~ \"ID\":\ *\"([0-9]+) ]] || return 1
-  lease=${BASH_REMATCH[1]}
-  own=$(printf 'the step %s on %s' "$STEP_NAME" "$(host_name)" | base64 --wrap=0)
-  answer=$(ask_lock_servers kv/txn "{\"compare\":[{\"key\":\"$lock_key\",\"target\":\"CREATE\",\"createRevision\":0}],
-    \"success\":[{\"requestPut\":{\"key\":\"$lock_key\",\"value\":\"$own\",\"lease\":\"$lease\"}}],
-    \"failure\":[{\"requestRange\":{\"key\":\"$lock_key\"}}]}") || return 1
-  # The first server may have written the key, and its answer was lost.
-  [[ $answer =~ \"succeeded\":\ *true|\"lease\":\ *\"$lease\" ]] && return
-  if [[ $answer =~ \"value\":\ *\"([^\"]+) ]]; then holder=$(base64 --decode <<<"${BASH_REMATCH[1]}"); fi
-  return 1
+  grant_lease "$lease_seconds" && put_lock_if '"target":"CREATE","createRevision":0' "the step $STEP_NAME on $(host_name)"
 }
+
+# put_lock_if COMPARISON HOLDER
+put_lock_if() {
+  local answer
+  answer=$(ask_lock_servers kv/txn "{\"compare\":[{\"key\":\"$lock_key\",$1}],
+    \"success\":[{\"requestPut\":{\"key\":\"$lock_key\",\"value\":\"$(printf %s "$2" | base64 --wrap=0)\",\"lease\":\"$lease\"}}],
+    \"failure\":[{\"requestRange\":{\"key\":\"$lock_key\"}}]}") || return 1
+  read_holder "$answer"
+  # The first server may have written the key, and its answer was lost.
+  [[ $answer =~ \"succeeded\":\ *true || $holder_lease == "$lease" ]]
+}
+
+# read_holder ANSWER: sets holder and holder_lease.
+read_holder() {
+  holder='' holder_lease=''
+  if [[ $1 =~ \"value\":\ *\"([^\"]+) ]]; then holder=$(base64 --decode <<<"${BASH_REMATCH[1]}"); fi
+  if [[ $1 =~ \"lease\":\ *\"([0-9]+) ]]; then holder_lease=${BASH_REMATCH[1]}; fi
+}
+
+# grant_lease SECONDS: sets lease.
+grant_lease() { [[ $(ask_lock_servers lease/grant "{\"TTL\":$1}") =~ \"ID\":\ *\"([0-9]+) ]] && lease=${BASH_REMATCH[1]}; }
+
+revoke_lease() { ask_lock_servers lease/revoke "{\"ID\":\"$1\"}" >/dev/null || true; } # it expires anyway
 
 # ask_lock_servers PATH JSON: prints the first answer.
 ask_lock_servers() {

@@ -20,6 +20,8 @@ fi
 
 has_node() { [[ $ROLE == @(master|worker) ]]; }
 
+has_control_plane() { [[ $ROLE == @(master|etcd) ]]; }
+
 has_load_balancer() { [ -n "$LOAD_BALANCER_PORT" ]; }
 
 # Starts what a step has stopped.
@@ -51,7 +53,7 @@ leave_service() {
 
 # A shutdown would end etcd without handing over its leadership.
 stop_control_plane() {
-  [[ $ROLE == @(master|etcd) ]] || return 0
+  has_control_plane || return 0
   run systemctl stop kubelet
   if [ "$ROLE" = master ]; then
     remove_static_pods
@@ -75,6 +77,7 @@ return_to_service() {
     wait_until 300 "the Node is Ready" is_ready_since_boot
     reopen "$openness_before"
   fi
+  if has_control_plane; then end_lock_for_reboot; fi
   if is_patched; then note_round "$begun_generation" patched; fi
   rm -f "$round_marker"
 }

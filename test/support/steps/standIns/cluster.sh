@@ -1,5 +1,8 @@
 # The simulated cluster. Each stand-in loads this file first. Below $cluster:
 #   members/HOST          "unstarted|learner|voter TOKEN"; the member's data has the same token
+#   lacking.HOST          the MiB that its learner still lacks; it gets one for each attempt to promote it
+#   learner               the key in which a learner tells its progress
+#   lock                  "LEASE HOLDER" of the lock for restarts, the holder in base64
 #   leader                the host that leads etcd
 #   nodes/HOST            "master|worker VERSION"
 #   cordons/HOST

@@ -7,6 +7,25 @@ respond() {
 
 pod_runs() { [ -e "$cluster/pods/$1.$component" ]; }
 
+# A lease's ID is its TTL. Steps run one at a time here, so a short one has expired before the next step, and a long one never does.
+# test/programs/restartLock.test.ts has several steps at once, and a real etcd.
+follow_lock() {
+  local lease='' holder=''
+  [ ! -e "$cluster/lock" ] || read -r lease holder <"$cluster/lock"
+  case $url in
+    */grant) [[ $call =~ \"TTL\":([0-9]+) ]] && echo "{\"ID\":\"${BASH_REMATCH[1]}\"}" ;;
+    */revoke) [[ $call != *"\"$lease\""* ]] || rm -f "$cluster/lock" ;;
+    */range | */txn)
+      if [ -n "$lease" ]; then
+        echo "{\"kvs\":[{\"value\":\"$holder\",\"lease\":\"$lease\"}]}"
+      elif [[ $call =~ \"value\":\"([^\"]+)\",\"lease\":\"([0-9]+) ]]; then
+        [ "${BASH_REMATCH[2]}" -le 60 ] || echo "${BASH_REMATCH[2]} ${BASH_REMATCH[1]}" >"$cluster/lock"
+        echo '{"succeeded":true}'
+      fi
+      ;;
+  esac
+}
+
 url=${*: -1}
 about_url "$url"
 case $url in
@@ -33,16 +52,15 @@ case $url in
     member_runs "$HOST" || reply curl-refused
     if has_quorum; then reply metrics; else reply metrics-without-leader; fi
     ;;
-  # Steps run one at a time here, so the lock is always free. test/programs/restartLock.test.ts has several, and a real etcd.
   # Source: etcd, api/etcdserverpb/rpc.proto
   *:2379/v3/cluster/member/list)
     member_runs "$name" || reply curl-refused
     for member in "$cluster"/members/*; do echo "{\"clientURLs\":[\"https://${addresses[${member##*/}]}:2379\"]}"; done
     ;;
-  *:2379/v3/lease/* | *:2379/v3/kv/txn)
+  *:2379/v3/lease/* | *:2379/v3/kv/*)
     member_runs "$name" || reply curl-refused
     { member_serves "$name" && [ ! -e "$cluster/alarm" ]; } || reply curl-error
-    if [[ $url == */txn ]]; then echo '{"succeeded":true}'; else echo '{"ID":"1"}'; fi
+    follow_lock
     ;;
   *:2379/v3/maintenance/transfer-leadership)
     option data && about_url "//${address%.*}.${value//[^0-9]/}:"
