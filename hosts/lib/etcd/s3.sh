@@ -15,6 +15,8 @@ readonly oldest_curl=7.88.0
 readonly s3_answer=/run/kubeadm-ha/s3-answer s3_headers=/run/kubeadm-ha/s3-headers s3_errors=/run/kubeadm-ha/s3-errors
 # In bytes. AWS takes 5 GB at most in one request. A part is copied, and fits into the reserve of `needed_space`.
 largest_upload=$((4096 * 1048576)) part_size=$((64 * 1048576))
+# A transfer takes as long as the snapshot is large, so only a standstill ends it.
+standstill_seconds=300
 
 refuse_old_curl() {
   local version
@@ -36,6 +38,7 @@ s3() {
   : >"$s3_headers"
   # Only with --output does a retry discard what the failed attempt has written.
   http_status=$(with_proxy curl --silent --show-error --connect-timeout 10 --retry 3 --retry-all-errors \
+    --speed-limit 1 --speed-time "$standstill_seconds" \
     --request "$2" "${body[@]}" --output "$output" --dump-header "$s3_headers" --write-out '%{http_code}' \
     --header "x-amz-content-sha256: $(sha256sum <"$sent" | cut -d' ' -f1)" \
     --config <(printf 'user = "%s:%s"\naws-sigv4 = "aws:amz:%s:s3"\n' "$S3_ACCESS_KEY" "$S3_SECRET_KEY" "$S3_REGION") \

@@ -1,5 +1,7 @@
 import { strict as assert } from "node:assert";
+import { once } from "node:events";
 import { truncateSync } from "node:fs";
+import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import { planRestore, type RestorePlan } from "../../../cli/recover/restorePlan";
 import { listed } from "../../../cli/snapshots";
@@ -54,6 +56,16 @@ describe("snapshot store", () => {
             host.configure({ S3_PREFIX: "env=prod/a:b+ü%20[1]?#/" });
             assert.match((await host.step("store-snapshots")).stderr, /can store snapshots/);
         });
+    });
+
+    it("ends a transfer that stands still", async () => {
+        const silent = createServer((socket) => socket.resume());
+        await once(silent.listen(0, "127.0.0.1"), "listening");
+        host.configure({ S3_ENDPOINT: `http://127.0.0.1:${(silent.address() as AddressInfo).port}` });
+        const curl = 'curl() { command curl "$@" --retry 0 --max-time 30; }';
+        const { stderr } = await host.call(`${curl}; standstill_seconds=1; s3 "cannot be read" GET /a`);
+        silent.close();
+        assert.match(stderr, /cannot be read.*too slow/);
     });
 
     it("deletes only its own old snapshots of both formats, and keeps ten", async () => {
