@@ -316,9 +316,14 @@ describe("application ports, with a real nginx", () => {
     });
 
     it("restart a health check that knows no links, which would reload nginx every second", async () => {
-        assert.equal(host.has("restarted"), false);
-        await withLibrary('lock_forwarding; rm -r "$forward_routes"; systemctl reload "$forward_service"');
-        assert.equal(host.read("restarted"), "kubeadm-ha-health-check\n");
+        const restarts = (script: string) =>
+            withLibrary(`lock_forwarding; : >"$ROOT/restarted"; ${script}; cat "$ROOT/restarted"`);
+        const reload = 'systemctl reload "$forward_service"';
+        const restart = 'systemctl disable "$forward_service"; sleep 0.5; systemctl start "$forward_service"';
+        assert.equal(await restarts(reload), "");
+        for (const change of [reload, restart]) {
+            assert.equal(await restarts(`rm -r "$forward_routes"; ${change}`), "kubeadm-ha-health-check");
+        }
     });
 
     it("are closed without the setting, and have never reloaded the nginx of the API", async () => {
