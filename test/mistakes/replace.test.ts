@@ -149,6 +149,7 @@ for (const runner of ["command", "plugin"] as const) {
                 [...new Set(output.match(/\w+(?= is paused, so its steps cannot be replaced)/g))],
                 [paused],
             );
+            assert.doesNotMatch(output, /^\s+at .*:\d+/m);
         });
     });
 }

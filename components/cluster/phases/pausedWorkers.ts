@@ -4,6 +4,7 @@ import type { NodeConfig } from "../../../config/schema/cluster";
 import type { ClusterContext } from "../../nodes/clusterContext";
 import { NodeComponent } from "../../nodes/nodeComponent";
 import type { Worker } from "../../nodes/worker";
+import { throwWithFixedMessage } from "../../pulumi/fixedMessage";
 import { secretIfAny } from "../../pulumi/keepSecret";
 import { revealed } from "../../pulumi/markedSecrets";
 import { workerType } from "../../pulumi/nodeTypes";
@@ -102,7 +103,8 @@ function keepResources(
         kept.push(step);
     }
     if (pulumi.runtime.isDryRun()) {
-        void refuseReplacement(worker, kept); // the SDK reports an unhandled rejection, and fails the program
+        // The SDK reports an unhandled rejection, and fails the program.
+        void refuseReplacement(worker, kept).catch(throwWithFixedMessage);
     }
     return joined;
 }
