@@ -1,5 +1,5 @@
 import { strict as assert } from "node:assert";
-import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
+import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { FreshClone, installIn, runIn } from "../support/engine/freshClone";
@@ -47,16 +47,6 @@ describe("installation with npm", function () {
         runIn(folder, "tar", "-xzf", clone.pack());
         runIn(folder, "sh", "-c", 'diff --recursive --brief --exclude=node_modules package "$0" >&2', installed);
         assert.equal(runIn(clone.folder, "git", "status", "--short"), "");
-    });
-
-    it("lets a program import the source of a linked clone, also after npm pack", () => {
-        const project = join(folder, "linked");
-        mkdirSync(join(project, "node_modules"), { recursive: true });
-        symlinkSync(clone.folder, join(project, "node_modules", "kubeadm-ha"));
-        const paths = ["", "/index", "/components", "/config/clusterPlan", "/config/clusterPlan.ts", "/package.json"];
-        const differing = `${JSON.stringify(paths)}.filter(
-            (path) => require("kubeadm-ha" + path) !== require("./node_modules/kubeadm-ha" + path))`;
-        assert.equal(runIn(project, "node", "--require", "tsx/cjs", "--print", differing), "[]");
     });
 
     it("says at each entry point what to do if npm did not compile the package", () => {

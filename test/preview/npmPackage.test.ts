@@ -17,7 +17,7 @@ describe("npm package", function () {
     let folder: string;
 
     before(async () => {
-        cluster = await StandInCluster.start("npm", "examples/npm");
+        cluster = await StandInCluster.start("npm", "test/support/npmProgram");
         folder = cluster.stack.programFolder;
         installNpmPackage(cluster.stack);
         cluster.configure(cluster.config());
