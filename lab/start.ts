@@ -8,10 +8,9 @@ import { inWords } from "../toolchain/duration";
 import { ensure, pulumiPieces } from "../toolchain/ensure";
 import { pieceNamed, piecePlaces } from "../toolchain/piecePlaces";
 import { pieces } from "../toolchain/pieces";
-import { devStackFile, projectFolder, stateFolder } from "../toolchain/projectState";
+import { projectFolder, stateFolder } from "../toolchain/projectState";
 import { runMain } from "../toolchain/runMain";
 import { asStarted } from "../toolchain/sudo";
-import { keepPluginRunner } from "./devRunner";
 import { Lab } from "./lab";
 import { defaultHosts } from "./labHosts";
 import { runLogged } from "./loggedRun";
@@ -46,9 +45,6 @@ async function main(): Promise<void> {
     await stage("Toolchain", () => ensure(...toolchain));
     await stage("Lab", () => lab.up(defaultHosts, console.log));
     await npmRun("pulumi", ["stack", "select", "dev", "--create"]);
-    if (keepPluginRunner(devStackFile, join(stateFolder(), "pulumi/.pulumi/stacks/kubeadm-ha/dev.json"))) {
-        console.log("Pulumi.dev.yaml now has 'runner: plugin', with which this cluster was created (docs/runners.md).");
-    }
     await stage("Cluster", pulumiUp);
     await stage("Nodes become Ready", () =>
         npmRun("kubectl", ["wait", "--for=condition=Ready", "nodes", "--all", "--timeout=300s"]),

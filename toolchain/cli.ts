@@ -13,7 +13,7 @@ async function backends(stack: string | undefined): Promise<NodeJS.ProcessEnv[]>
         return ofUser;
     }
     const { preparePulumi } = require("./preparePulumi") as typeof import("./preparePulumi");
-    const ofLab = await preparePulumi({}, { args: [], folder: process.cwd() });
+    const ofLab = await preparePulumi();
     if (stack === undefined && process.cwd() === projectFolder) {
         selectDevStackIfThere(ofLab);
     }

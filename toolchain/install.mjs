@@ -6,7 +6,6 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { restoreLineEnds } from "./lineEnds.mjs";
 
 const toolchain = dirname(fileURLToPath(import.meta.url));
 const project = dirname(toolchain);
@@ -22,8 +21,6 @@ function install(folder) {
         process.exit(1);
     }
 }
-
-restoreLineEnds(project);
 
 const link = join(project, "node_modules", ".bin", "node");
 // If the link exists, this script runs on it. `npm ci` removes it.

@@ -27,14 +27,13 @@ export function kubeadmPath(): string {
     return join(pieceFolder("bundle"), "bin", "kubeadm");
 }
 
-/** Returns the folder of the Pulumi CLI: that of the full engine, if this machine has built it. */
+/** Returns the folder of the Pulumi CLI. */
 export function engineFolder(): string {
-    const { finished } = piecePlaces(pieceNamed("full-engine", pieces), pieces);
-    return join(existsSync(finished) ? finished : pieceFolder("pulumi"), "bin");
+    return join(pieceFolder("pulumi"), "bin");
 }
 
 /** Whether a piece is an official release, and not built here. */
-export function isPublished(name: string): boolean {
+function isPublished(name: string): boolean {
     const { history } = piecePlaces(pieceNamed(name, pieces), pieces);
     return existsSync(history) && !JSON.parse(readFileSync(history, "utf8")).source.startsWith("build");
 }

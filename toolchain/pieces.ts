@@ -12,9 +12,7 @@ import { oldContainerd } from "./kubernetes/oldContainerd";
 import type { Piece } from "./piece";
 import { policyAgentImage } from "./policyAgent/policyAgent";
 import { engine } from "./pulumi/engine";
-import { fullEngine } from "./pulumi/fullEngine";
 import { languages } from "./pulumi/languages";
-import { openstackPlugin } from "./pulumi/openstack";
 import { plugins } from "./pulumi/plugins";
 import { shfmt } from "./shfmt";
 import { traefik } from "./traefik";
@@ -41,8 +39,6 @@ export const pieces: Piece[] = [
     addons,
     cilium,
     policyAgentImage,
-    fullEngine,
     ...languages,
-    openstackPlugin,
     goPiece,
 ];

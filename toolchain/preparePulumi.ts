@@ -1,14 +1,10 @@
 import { ensure, pulumiPieces } from "./ensure";
-import { isPublished, type PulumiEnvironmentOptions, pulumiEnvironment } from "./locate";
-import { ensureProjectState, isStateOfAnotherUser, projectFolder, stateFolder } from "./projectState";
-import { type EngineCall, usesClouds } from "./pulumi/cloudUse";
+import { type PulumiEnvironmentOptions, pulumiEnvironment } from "./locate";
+import { ensureProjectState, isStateOfAnotherUser, stateFolder } from "./projectState";
 import { withSudo } from "./sudo";
 
 /** Makes this clone's own Pulumi CLI, plugins and backend, unless they exist. Returns the environment to use them in. */
-export async function preparePulumi(
-    options?: PulumiEnvironmentOptions,
-    call: EngineCall = { args: [], folder: projectFolder },
-): Promise<NodeJS.ProcessEnv> {
+export async function preparePulumi(options?: PulumiEnvironmentOptions): Promise<NodeJS.ProcessEnv> {
     if (process.env.PULUMI_BACKEND_URL === undefined && isStateOfAnotherUser()) {
         const again = withSudo(`npm run ${process.env.npm_lifecycle_event ?? "pulumi"} -- …`);
         throw new Error(
@@ -16,14 +12,6 @@ export async function preparePulumi(
         );
     }
     await ensure(...pulumiPieces);
-    await ensureEngineFor(call);
     ensureProjectState();
     return pulumiEnvironment(options);
-}
-
-/** Builds the full engine, if the call may need more than the piece `pulumi` has. */
-export async function ensureEngineFor(call: EngineCall): Promise<void> {
-    if (!isPublished("pulumi") && usesClouds(call, process.env.PULUMI_BACKEND_URL)) {
-        await ensure("full-engine");
-    }
 }

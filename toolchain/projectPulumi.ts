@@ -11,7 +11,7 @@ export async function runProjectPulumi(
     args: string[],
     provideStack: (environment: NodeJS.ProcessEnv) => void,
 ): Promise<number> {
-    const environment = await preparePulumi({ preview: args.includes("preview") }, { args, folder: projectFolder });
+    const environment = await preparePulumi({ preview: args.includes("preview") });
     // The engine writes the salt into the lab's stack file, which is in git. The copy in the state is enough.
     const usesLabBackend = process.env.PULUMI_BACKEND_URL === undefined;
     if (usesLabBackend) {

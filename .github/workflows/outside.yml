@@ -1,6 +1,5 @@
 # Tests what this project needs from the internet: all downloads of the toolchain, and the official package
 # repositories on each distribution. It also creates clusters on the runner: with flannel, Calico and Cilium.
-# Edit .github/workflows/outside.yml. examples/ci/outside.yml is a copy, which test/unit/ci/outsideWorkflow.test.ts writes.
 name: outside
 on:
   push:
@@ -35,7 +34,7 @@ jobs:
       - run: >-
           npm run toolchain --
           pulumi pulumi-resource-tls pulumi-resource-random pulumi-resource-kubernetes pulumi-resource-command
-          openstack-plugin shfmt go cilium policy-agent bundle bundle@1.36.3 bundle@1.35.4 bundle@1.34.3 bundle@1.33.4 bundle@1.38.0-rc.0
+          shfmt go cilium policy-agent bundle bundle@1.36.3 bundle@1.35.4 bundle@1.34.3 bundle@1.33.4 bundle@1.38.0-rc.0
         env:
           GOPROXY: "off" # prevents a build from source instead of a download
 

@@ -1,13 +1,14 @@
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { local } from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { withSecretsMarked } from "../pulumi/keepSecret";
-import { readScript, withoutComments } from "../ssh/hostScripts";
+import { withoutComments } from "../ssh/hostScripts";
 import type { HostStep } from "../ssh/hostStep";
 
 /** Without comments, because the engine prints the command if it fails. */
-const script = withoutComments(readScript(join(__dirname, "upgradeGate.sh")));
+const script = withoutComments(readFileSync(join(__dirname, "upgradeGate.sh"), "utf8"));
 
 /** What a command runs for. upgradeGate.sh describes the variables. */
 interface Occasion {

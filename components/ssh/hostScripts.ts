@@ -152,7 +152,7 @@ export function withLibraries(names: string[]): string[] {
     const add = (script: string) => {
         if (!scripts.has(script)) {
             scripts.add(script);
-            const text = readScript(join(folder, script));
+            const text = readFileSync(join(folder, script), "utf8");
             for (const [, library] of text.matchAll(/^\. "\$STEP_LIB\/([a-z0-9/$_-]+\.sh)"$/gm)) {
                 // Only the host knows which one it has.
                 for (const manager of ["apt", "dnf"]) {
@@ -170,7 +170,7 @@ async function makeArchive(names: string[]): Promise<string> {
     for (const name of names) {
         tar.entry(
             { name, mode: 0o755, mtime: new Date(0), uid: 0, gid: 0 },
-            withoutComments(readScript(join(folder, name))),
+            withoutComments(readFileSync(join(folder, name), "utf8")),
         );
     }
     tar.finalize();
@@ -179,11 +179,6 @@ async function makeArchive(names: string[]): Promise<string> {
         chunks.push(chunk as Uint8Array);
     }
     return Buffer.from(gzipSync(Buffer.concat(chunks), { level: 7, mtime: 0 })).toString("base64");
-}
-
-/** Reads a script without the CR that a checkout may have added: a shell takes it for a part of the last word. */
-export function readScript(path: string): string {
-    return readFileSync(path, "utf8").replaceAll("\r\n", "\n");
 }
 
 /** Removes comments, but not the line that names the interpreter. A # before a quote may be a part of a string. */

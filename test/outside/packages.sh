@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # packages.sh: installs the packages of a node and a load balancer on this machine, from the official repositories, and checks them.
-# Needs root. examples/ci/outside.yml runs it in a container of each distribution.
+# Needs root. .github/workflows/outside.yml runs it in a container of each distribution.
 # shellcheck disable=SC2154  # the libraries set them
 set -euo pipefail
 

@@ -1,9 +1,9 @@
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { allScripts, readScript, withoutComments } from "../../components/ssh/hostScripts";
+import { allScripts, withoutComments } from "../../components/ssh/hostScripts";
 import { pieceFolder } from "../../toolchain/locate";
 import { projectFolder } from "../../toolchain/projectState";
 import type { ShellRun } from "./hostFolder";
@@ -46,7 +46,10 @@ export class ContainerMaster {
             symlinkSync(join(programs, name), join(this.folder, "usr/local/sbin", name));
         }
         for (const script of allScripts()) {
-            this.write(`scripts/${script}`, withoutComments(readScript(join(projectFolder, "hosts", script))));
+            this.write(
+                `scripts/${script}`,
+                withoutComments(readFileSync(join(projectFolder, "hosts", script), "utf8")),
+            );
         }
         const namespaces = ["--mount", "--net", "--pid", "--kill-child", "--mount-proc"];
         const init = spawn("unshare", [...namespaces, "sh", "-ec", boot], {

@@ -6,16 +6,12 @@ import { minorOf } from "../../../config/schema/kubernetesVersions";
 import { newestVersion as defaultRelease } from "../../../toolchain/kubernetes/releases";
 import { pieces } from "../../../toolchain/pieces";
 import { projectFolder } from "../../../toolchain/projectState";
-import { assertFile } from "../../support/golden";
 import { newestRelease } from "../../support/lab/otherReleases";
 
 const text = readFileSync(join(projectFolder, ".github", "workflows", "outside.yml"), "utf8");
 const { jobs } = parse(text);
 
 describe("workflow with internet access (.github/workflows/outside.yml)", () => {
-    // npm leaves a symbolic link out of the package.
-    it("has a copy in examples/ci", () => assertFile(join(projectFolder, "examples", "ci", "outside.yml"), text));
-
     it("upgrades the lab's cluster to the newest release, by at most one minor version", () => {
         const from = defaultRelease.kubernetes;
         const to: string = jobs.cluster.env.UPGRADE_TO;

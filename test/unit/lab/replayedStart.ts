@@ -14,7 +14,6 @@ replace("toolchain/projectState", { stateFolder: () => state });
 replace("toolchain/ensure", { ensure: async () => [] });
 replace("lab/lab", { Lab: { open: () => ({ folder: state, runningElsewhere: () => undefined, up: async () => {} }) } });
 replace("lab/preflight", { preflight: () => ({ problems: [], warnings: [] }) });
-replace("lab/devRunner", { keepPluginRunner: () => false });
 
 const { spawn } = childProcess;
 Object.assign(childProcess, {

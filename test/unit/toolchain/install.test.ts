@@ -15,9 +15,7 @@ describe("installation of the npm packages", () => {
                 mkdirSync(dirname(path), { recursive: true });
                 symlinkSync(process.execPath, path);
             }
-            for (const script of ["toolchain/install.mjs", "toolchain/lineEnds.mjs"]) {
-                cpSync(join(projectFolder, script), join(folder, script));
-            }
+            cpSync(join(projectFolder, "toolchain/install.mjs"), join(folder, "toolchain/install.mjs"));
             writeFileSync(join(folder, "package-lock.json"), "{}");
             // npm-ci(1): it removes node_modules before it installs.
             writeFileSync(join(folder, "npm"), "#!/bin/sh\nrm node_modules/.bin/*\n", { mode: 0o755 });

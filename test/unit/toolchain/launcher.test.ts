@@ -1,6 +1,6 @@
 import { strict as assert } from "node:assert";
 import { type SpawnSyncReturns, spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { projectFolder } from "../../../toolchain/projectState";
@@ -9,7 +9,7 @@ describe("launcher of the npm scripts, in a new clone", () => {
     let clone: string;
     beforeEach(() => {
         clone = mkdtempSync(join(tmpdir(), "launcher-"));
-        for (const file of ["run.sh", "install.mjs", "lineEnds.mjs"]) {
+        for (const file of ["run.sh", "install.mjs"]) {
             cpSync(join(projectFolder, "toolchain", file), join(clone, "toolchain", file));
         }
         writeFileSync(join(clone, "package-lock.json"), "{}");
@@ -57,13 +57,5 @@ describe("launcher of the npm scripts, in a new clone", () => {
         program(`toolchain/node/node_modules/node-${process.platform}-${process.arch}/bin/node`, "echo own");
         writeFileSync(join(clone, "tsx"), "#!/usr/bin/env node\n");
         assert.equal(launch(["main.ts"]).stdout, "own\n");
-    });
-
-    it("works if its own lines end with CRLF", () => {
-        const launcher = join(clone, "toolchain/run.sh");
-        writeFileSync(launcher, readFileSync(launcher, "utf8").replaceAll("\n", "\r\n"));
-        const { stdout, stderr } = launch(["main.ts"]);
-        assert.equal(stdout, "[main.ts]");
-        assert.match(stderr, /^Installing/);
     });
 });
