@@ -21,7 +21,6 @@ import { encryptionWarnings } from "./validation/encryption";
 import { endpointOf, endpointWarnings } from "./validation/endpoint";
 import { etcdWarnings } from "./validation/etcd";
 import { externalCaWarnings } from "./validation/externalCa";
-import { fileWarnings } from "./validation/files";
 import { firewallWarnings } from "./validation/firewall";
 import { initWarnings } from "./validation/initHost";
 import { versionWarnings } from "./validation/kubernetesVersion";
@@ -148,7 +147,6 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string)
             ...encryptionWarnings(config),
             ...auditWarnings(config),
             ...oidcWarnings(config),
-            ...fileWarnings(config),
             ...profileWarnings(config),
             ...unknownFields(config.kubeadm).map(({ path, words }) => `${path} ${words}`),
             ...restricted.warnings,

@@ -52,9 +52,6 @@ function read(file: string): WorkerList {
     if (second) {
         throw errorAt(text.source, second.lineOf(), "begins a second document; remove the --- above it");
     }
-    if (text.garbled && JSON.stringify(list.value).includes("\uFFFD")) {
-        throw new FileError(text.garbled);
-    }
     return list as WorkerList;
 }
 

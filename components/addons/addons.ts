@@ -250,13 +250,10 @@ export class Addons extends pulumi.ComponentResource {
 
     private manifest(
         name: string,
-        { objects, warning }: LoadedManifest,
+        { objects }: LoadedManifest,
         after: pulumi.Input<pulumi.Resource>[],
         { waitSeconds, neverRetained }: Partial<ManifestContext>,
     ): Manifest {
-        if (warning) {
-            pulumi.log.warn(warning, this);
-        }
         for (const object of objects) {
             this.objects.set(`${name}-${nameOf(object)}`, object);
         }

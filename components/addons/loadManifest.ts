@@ -1,19 +1,15 @@
 import type { ClusterPlan } from "../../config/clusterPlan";
-import { type FileText, losesText } from "../../config/files/decode";
+import type { FileText } from "../../config/files/decode";
 import { download } from "../../config/files/download";
 import { FileError, orFileError } from "../../config/files/fileError";
 import { type KubernetesObject, readManifest } from "../../config/files/readManifest";
 import { readText } from "../../config/files/readText";
-import { ConfigError, type Mistake } from "../../config/validation/configError";
-import { maskedAbout } from "../../config/validation/secrets";
+import { ConfigError } from "../../config/validation/configError";
 import { inNamespace } from "./manifestNamespace";
 import { withoutNulls } from "./withoutNulls";
 
 export interface LoadedManifest {
     objects: KubernetesObject[];
-    warning?: string;
-    /** Why a new cluster does not accept it. */
-    mistake?: Mistake;
 }
 
 /**
@@ -29,14 +25,7 @@ export function loadManifest(
     cluster?: string,
     adapt = (objects: KubernetesObject[], _: FileText) => objects,
 ): LoadedManifest {
-    return loadFile(place, path, cluster, (file) => {
-        const warning = file.garbled && `${path}: ${maskedAbout(path, file.garbled)}`;
-        return {
-            objects: adapt(readManifest(file).map(withoutNulls), file),
-            warning,
-            ...(file.garbled && losesText(file) && { mistake: { path, words: file.garbled } }),
-        };
-    });
+    return loadFile(place, path, cluster, (file) => ({ objects: adapt(readManifest(file).map(withoutNulls), file) }));
 }
 
 /** Reads a setting's file or URL. @throws ConfigError, also if `parse` throws a FileError */

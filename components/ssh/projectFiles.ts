@@ -15,7 +15,6 @@ export class ProjectFiles {
     /** A file's text; undefined if it cannot be read, which is recorded as a mistake. */
     read({ file, path }: NamedFile): string | undefined {
         if (!this.texts.has(file)) {
-            // Keys are ASCII, so bytes that are not UTF-8 can only be in comments.
             const read = orFileError(() => readText(file).text);
             if (read instanceof FileError) {
                 this.unread.push({ path, words: read.message });

@@ -1,5 +1,5 @@
 import { statSync } from "node:fs";
-import { type FileText, losesText } from "../files/decode";
+import type { FileText } from "../files/decode";
 import { sayUrl } from "../files/download";
 import { FileError, orFileError } from "../files/fileError";
 import { readManifest } from "../files/readManifest";
@@ -8,7 +8,6 @@ import { readValues } from "../files/readValues";
 import type { CompleteClusterConfig } from "../schema/cluster";
 import { readGiven, type TextOrFile } from "../schema/textOrFile";
 import type { Mistake } from "./configError";
-import { placedNodes } from "./nodePaths";
 import { sayPath } from "./settingPath";
 
 /** Throws a FileError if the content is wrong. */
@@ -42,39 +41,6 @@ export function isFile(path: string): boolean {
     } catch {
         return false;
     }
-}
-
-/** Warns about files that are not UTF-8. They do no harm if only a comment is affected. */
-export function fileWarnings(config: CompleteClusterConfig): string[] {
-    return garbledFiles(config).map(({ path, words }) => `${path}: ${words}. Hosts get U+FFFD for such bytes`);
-}
-
-/** Finds those of them in which more than a comment is affected. They are mistakes only in a new cluster. */
-export function encodingMistakes(config: WithFiles): Mistake[] {
-    return garbledFiles(config, losesText);
-}
-
-type WithFiles = Pick<CompleteClusterConfig, "kubeadm" | "masters" | "workers">;
-
-function garbledFiles(config: WithFiles, matters = (_: FileText): boolean => true): Mistake[] {
-    const sections: [string, Record<string, TextOrFile>][] = [
-        ["cluster.kubeadm.files", config.kubeadm.files],
-        ["cluster.kubeadm.patches", config.kubeadm.patches],
-        ...placedNodes(config).map(({ path, node }): [string, Record<string, TextOrFile>] => [
-            `${path}.kubeadm.patches`,
-            node.kubeadm.patches,
-        ]),
-    ];
-    const byMessage = new Map<string, Mistake>();
-    for (const [root, texts] of sections) {
-        for (const [name, given] of Object.entries(texts)) {
-            const file = readGiven(given);
-            if (file.garbled && matters(file) && !byMessage.has(file.garbled)) {
-                byMessage.set(file.garbled, { path: sayPath(root, [name]), words: file.garbled });
-            }
-        }
-    }
-    return [...byMessage.values()];
 }
 
 /** Returns a mistake if the text is in a file that cannot be read, or fails the check. */

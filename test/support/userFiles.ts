@@ -8,8 +8,6 @@ export const savedAs: Record<string, (text: string) => Buffer> = {
     "UTF-8 with a BOM": (text) => Buffer.from(`\uFEFF${text}`),
     "UTF-16LE": (text) => Buffer.from(`\uFEFF${text}`, "utf16le"),
     "UTF-16BE": (text) => Buffer.from(`\uFEFF${text}`, "utf16le").swap16(),
-    "UTF-16LE without a BOM": (text) => Buffer.from(text, "utf16le"),
-    "UTF-16BE without a BOM": (text) => Buffer.from(text, "utf16le").swap16(),
 };
 
 /** Returns a function that writes a file and returns its path. The files are removed after the calling suite. */

@@ -1,7 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { pausedWorkers } from "../../../config/pools";
 import { ConfigError } from "../../../config/validation/configError";
-import { encodingMistakes } from "../../../config/validation/files";
 import { foreignValues } from "../../addons/foreignValues";
 import { checkNetworkChange } from "../../addons/networkChange";
 import { checkPodRanges } from "../../addons/podRanges";
@@ -88,11 +87,8 @@ function compare(
     const { steps, hasRun, joined, hosts, network } = previous;
     runner.takeOver(steps);
     refuseFailingJoins(plan, previous);
-    const ofManifests = [manifest, ...manifests.values()].flatMap((one) => one?.mistake ?? []);
-    const garbled = hasRun ? [] : [...encodingMistakes(plan), ...ofManifests];
     const isNew = !hasRun && !recovery && !plan.adopted && !plan.masters.some(({ adopt }) => adopt);
     const mistakes = [
-        ...garbled,
         ...(isNew && unknown.length === 0 ? foreignValues(plan) : []),
         ...(recovery?.isPending ? [] : takenPorts(plan, manifests)),
         ...(recovery ? [] : portsOfServices(plan, previous.applied?.config.forward)),

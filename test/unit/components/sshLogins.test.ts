@@ -91,11 +91,11 @@ describe("logins as people have them", () => {
     });
 
     describe("known_hosts", () => {
-        it("may have a byte order mark, UTF-16, any line ends, and Windows-1252 in a comment", async () => {
+        it("may have a byte order mark, UTF-16, and any line ends", async () => {
             const text = `192.0.2.11 ${hostKey}\n# Zoë\n192.0.2.12 ${hostKey}\n`;
             const forms = [
                 ...[`\uFEFF${text}`, text.replaceAll("\n", "\r\n"), text.replaceAll("\n", "\r")],
-                ...[Buffer.from(`\uFEFF${text}`, "utf16le"), Buffer.from(text, "latin1")],
+                Buffer.from(`\uFEFF${text}`, "utf16le"),
             ];
             for (const form of forms) {
                 const masters = [...unkeyed, { name: "m2", host: "192.0.2.12" }];

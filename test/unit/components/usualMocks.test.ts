@@ -1,14 +1,11 @@
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
-import { writeFileSync } from "node:fs";
-import { join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { waitForRPCs } from "@pulumi/pulumi/runtime/settings";
 import { ExternalEtcd, FirstMaster, JoiningMaster, KubeadmCluster, LoadBalancer, Worker } from "../../../components";
 import { knownAddresses } from "../../../components/cluster/lateAddresses";
 import { resolved } from "../../../components/pulumi/resolved";
 import { projectFolder } from "../../../toolchain/projectState";
-import { withTemporaryFolder } from "../../../toolchain/temporaryFolder";
 import { externalCa, hostKey, pairCluster, smallCluster } from "../../support/configs/examples";
 
 describe("the component in a user's program", () => {
@@ -65,28 +62,6 @@ describe("the component in a user's program", () => {
     it("refuses a placeholder for a certificate without mocks", () => {
         assert.match(inOwnProcess('require("./components/pki/certificateEnd").endOf("CERT")').stderr, /no start line/);
     });
-
-    it("refuses a file in Windows-1252 for a new cluster, unless only a comment is affected", () =>
-        withTemporaryFolder(async (folder) => {
-            const saved = (name, text) => {
-                writeFileSync(join(folder, name), text, "latin1");
-                return { file: join(folder, name) };
-            };
-            const patches = {
-                "etcd.yaml": saved("a", "metadata: { annotations: { a: 'b # Zoë' } }"),
-                "etcd1.yaml": saved("b", "metadata: {} # Zoë"),
-            };
-            const addons = [
-                {
-                    name: "a",
-                    manifest: saved("c", "{ apiVersion: v1, kind: ConfigMap, metadata: { name: a }, data: { a: Zoë } }")
-                        .file,
-                },
-            ];
-            const config = JSON.stringify(smallCluster({ masters, kubeadm: { patches }, addons }));
-            const { stderr } = inOwnProcess(`require("./test/support/engine/register").register(["c", ${config}])`);
-            assert.match(stderr, /2 mistakes.*\n.*\/[ac]", line 1: is not UTF-8.*\n.*\/[ac]", line 1: is not UTF-8/);
-        }));
 
     it("waits for a Promise as an address", async () => {
         const { known } = await knownAddresses(smallCluster({ loadBalancer: { host: Promise.resolve("192.0.2.7") } }));

@@ -57,12 +57,11 @@ describe("a manifest at a URL", () => {
         assert.equal(valueAt(url, { CURL_CA_BUNDLE: ca, https_proxy: proxy }), 256);
     });
 
-    it("comes with a CA that only Node.js has, and without curl", () => {
-        assert.equal(valueAt(`${site}/cni.yaml`, { NODE_EXTRA_CA_CERTS: ca }), 256);
-        const withoutCurl = { NODE_EXTRA_CA_CERTS: ca, PATH: folder };
-        assert.equal(valueAt(`${site}/moved`, withoutCurl), 256);
-        assert.throws(() => valueAt(`${site}/gone`, withoutCurl), /cannot be downloaded: the server answered 404/);
-        assert.throws(() => valueAt(`${site}/plain`, withoutCurl), /redirects to a URL without https/);
+    it("says that curl is missing", () => {
+        assert.throws(
+            () => valueAt(`${site}/cni.yaml`, { PATH: folder }),
+            /cannot be downloaded: curl is not installed/,
+        );
     });
 
     it("is a mistake with the setting, the URL and the cause", () => {
@@ -92,13 +91,13 @@ describe("a manifest at a URL", () => {
         assert.throws(() => valueAt(`${site}/cni@v1`), /"https:\/\/localhost:\d+\/cni@v1" cannot be downloaded/);
     });
 
-    it("is not named in a warning if it is a secret", () => {
+    it("is not named in a mistake if it is a secret", () => {
         const url = `${site}/latin1/zq7marked?version=1`;
-        process.env = { PATH: environment.PATH, CURL_HOME: folder, CURL_CA_BUNDLE: ca };
         rememberSecrets([{ path: "cluster.network.cni.manifest", value: url }]);
-        const warning = networkManifest(planCluster(clusterWith(url)))?.warning ?? "";
-        assert.match(warning, /line 1: is not UTF-8/);
-        assert.doesNotMatch(warning, /zq7marked/);
+        assert.throws(
+            () => valueAt(url),
+            ({ message }: Error) => message.includes("line 1: is not UTF-8") && !message.includes("zq7marked"),
+        );
     });
 
     it("fails before any resource is registered", async () => {

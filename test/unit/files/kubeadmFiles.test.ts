@@ -25,16 +25,10 @@ describe("patches and files of the control plane", () => {
         assert.equal(delivered(savedAs["UTF-16BE"](text)), text);
     });
 
-    it("keep the BOM of YAML, so that no node restarts, and lose that of other text", () => {
-        assert.equal(delivered(`\uFEFF${text}`), `\uFEFF${text}`);
-        for (const other of [readFileSync(externalCa.caFile, "utf8"), "token,user,1\n"]) {
-            assert.equal(delivered(`\uFEFF${other}`), other);
+    it("lose their BOM", () => {
+        for (const content of [text, readFileSync(externalCa.caFile, "utf8"), "token,user,1\n"]) {
+            assert.equal(delivered(`\uFEFF${content}`), content);
         }
-    });
-
-    it("give a warning that names the encoding if they are not UTF-8", () => {
-        const { warnings } = planCluster(withPatch({ file: write(Buffer.from(text, "latin1")) }));
-        assert.match(warnings.join(), /patches\["kube-apiserver\.yaml"\]: ".*", line 2: is not UTF-8, .*Windows-1252/);
     });
 
     it("are mistakes with setting, file and line if they are broken", () => {
@@ -44,10 +38,7 @@ describe("patches and files of the control plane", () => {
             /"\]\.file: ".*p\.yaml", line 3: has an alias/,
         );
         assert.throws(() => planCluster(withPatch(patch)), /\.yaml"\]: the text, line 3: has an alias/);
-        assert.throws(
-            () => delivered(Buffer.from("fffe000061000000", "hex")),
-            /files\.a\.file: ".*" is encoded in UTF-32/,
-        );
+        assert.throws(() => delivered(Buffer.from(text, "latin1")), /files\.a\.file: ".*", line 2: is not UTF-8/);
     });
 
     describe("with arguments for encryption and audit", () => {

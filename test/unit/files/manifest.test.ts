@@ -56,11 +56,6 @@ describe("the network's manifest", () => {
         assert.deepEqual(read(JSON.stringify({ apiVersion: "v1", kind: "List", items }))?.objects, [map, secret]);
     });
 
-    it("gives a warning if it is not UTF-8", () => {
-        const { warning } = read(Buffer.from(manifestWith("Zoë"), "latin1")) ?? {};
-        assert.match(warning ?? "", /^cluster\.network\.cni\.manifest: ".*cni\.yaml", line 5: is not UTF-8/);
-    });
-
     const refused: [string, string | Buffer, string][] = [
         ["is empty", "", " has no Kubernetes object"],
         ["has only comments", "---\n# Source: a.yaml\n---\n", " has no Kubernetes object"],
@@ -77,7 +72,9 @@ describe("the network's manifest", () => {
         ["has an alias without anchor", manifestWith("*.example.com"), ", line 5: has an alias without an anchor"],
         ["merges text", manifestWith("{<<: a}"), ", line 5: has a merge key"],
         ["has an infinite number", manifestWith(".inf"), ", line 5: has the number .inf"],
-        ["is compressed", gzipSync(manifestWith("1")), ", line 1: has a control character"],
+        ["is compressed", gzipSync(manifestWith("1")), ", line 1: is not UTF-8, but binary"],
+        ["is in Windows-1252", Buffer.from(manifestWith("Zoë"), "latin1"), ", line 5: is not UTF-8"],
+        ["has a terminal's colours", manifestWith("\x1b[1m"), ", line 5: has a control character"],
     ];
     for (const [title, content, words] of refused) {
         it(`is a mistake if it ${title}`, () => {

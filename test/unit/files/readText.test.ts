@@ -10,24 +10,29 @@ describe("a user's text file", () => {
 
     for (const [encoding, save] of Object.entries(savedAs)) {
         it(`is read in ${encoding}`, () => {
-            const { text, garbled } = readText(write(save("name: Zoë 🙂\r\n")));
-            assert.deepEqual({ text, garbled }, { text: "name: Zoë 🙂\r\n", garbled: undefined });
+            assert.equal(readText(write(save("name: Zoë 🙂\r\n"))).text, "name: Zoë 🙂\r\n");
         });
     }
 
-    it("has its first line that is not UTF-8 named", () => {
-        const { garbled } = readText(write(Buffer.from("a: b\nname: Zoë\nc: é", "latin1"), "old.yaml"));
-        assert.match(garbled ?? "", /old\.yaml", line 2: is not UTF-8, .* Windows-1252; save it as UTF-8$/);
-    });
+    const unreadable: [string, Buffer, number][] = [
+        ["Windows-1252", Buffer.from("a: b\n# Zoë\nc: é", "latin1"), 2],
+        ["UTF-16 without a BOM", Buffer.from("a: b", "utf16le"), 1],
+        ["UTF-16 that is cut off", Buffer.from("fffe61000a0062", "hex"), 2],
+        ["UTF-32", Buffer.from("fffe000061000000", "hex"), 1],
+    ];
+    for (const [encoding, bytes, line] of unreadable) {
+        it(`is refused in ${encoding}, with its name and the line`, () => {
+            const message = new RegExp(`old\\.yaml", line ${line}: is not UTF-8, .*; save it as UTF-8$`);
+            assert.throws(() => readText(write(bytes, "old.yaml")), message);
+        });
+    }
 
-    it("is refused in UTF-32, and in UTF-16 that is cut off", () => {
-        assert.throws(() => readText(write(Buffer.from("fffe000061000000", "hex"))), /is encoded in UTF-32/);
-        assert.throws(() => readText(write(Buffer.from("fffe610062", "hex"))), /begins as UTF-16LE, but/);
+    it("may have the replacement character, as descriptions in manifests do", () => {
+        assert.equal(readText(write("a: \uFFFD")).text, "a: \uFFFD");
     });
 
     it("is read up to the limit, and refused beyond it", () => {
-        const file = write("a: b\n");
-        truncateSync(file, maxBytes);
+        const file = write(Buffer.alloc(maxBytes, "#"));
         assert.equal(readText(file).text.length, maxBytes);
         truncateSync(file, 200e6);
         assert.throws(() => readText(file), /\.yaml" is larger than the limit of 16 MiB/);
