@@ -1,5 +1,5 @@
 import { merge } from "./defaults/merge";
-import { unquoted, writeYaml } from "./files/writeYaml";
+import { writeYaml } from "./files/writeYaml";
 import type { CompleteClusterConfig, NodeConfig } from "./schema/cluster";
 import { kubeletFields } from "./schema/componentFields";
 import { allowsPods, type Pool, poolOf, type Taint, taintId } from "./schema/pool";
@@ -17,7 +17,7 @@ export function withPool(config: CompleteClusterConfig, worker: NodeConfig): Nod
         return worker;
     }
     const { labels, paused, kubeletConfiguration = {}, kubeletExtraArgs } = poolOf(config, worker);
-    const patch = writeYaml(withBooleanWords(kubeletConfiguration, kubeletFields, unquoted), { lineWidth: 0 });
+    const patch = writeYaml(withBooleanWords(kubeletConfiguration, kubeletFields), { lineWidth: 0 });
     const kubeadm = {
         ...(kubeletExtraArgs && { nodeRegistration: { kubeletExtraArgs } }),
         ...(Object.keys(kubeletConfiguration).length > 0 && { patches: { [poolPatch]: patch } }),

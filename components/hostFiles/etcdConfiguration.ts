@@ -1,6 +1,6 @@
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { merge } from "../../config/defaults/merge";
-import { unquoted, writeYaml } from "../../config/files/writeYaml";
+import { writeYaml } from "../../config/files/writeYaml";
 import type { EtcdHostConfig, ExternalEtcdConfig } from "../../config/schema/cluster";
 import { kubeletFields } from "../../config/schema/componentFields";
 import { nodeAddress } from "../../config/schema/nodeAddress";
@@ -55,5 +55,5 @@ export function etcdKubeletConfiguration(plan: ClusterPlan): string {
     };
     // With webhooks, kubelet does not start, because there is no API server that it could ask.
     const { authentication: _, authorization: __, ...settings } = plan.kubeadm.kubeletConfiguration;
-    return writeYaml(withBooleanWords(merge(own, settings), kubeletFields, unquoted), { lineWidth: 0 });
+    return writeYaml(withBooleanWords(merge(own, settings), kubeletFields), { lineWidth: 0 });
 }

@@ -1,6 +1,6 @@
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { merge, type Tree } from "../../config/defaults/merge";
-import { unquoted, writeYaml } from "../../config/files/writeYaml";
+import { writeYaml } from "../../config/files/writeYaml";
 import type { NodeConfig } from "../../config/schema/cluster";
 import { kubeletFields, kubeProxyFields } from "../../config/schema/componentFields";
 import { isCandidate, minorOf } from "../../config/schema/kubernetesVersions";
@@ -175,12 +175,12 @@ function kubeletConfiguration(plan: ClusterPlan): Tree {
         kind: "KubeletConfiguration",
         cgroupDriver: "systemd",
     };
-    return withBooleanWords(merge(own, plan.kubeadm.kubeletConfiguration), kubeletFields, unquoted);
+    return withBooleanWords(merge(own, plan.kubeadm.kubeletConfiguration), kubeletFields);
 }
 
 function kubeProxyConfiguration(plan: ClusterPlan): Tree {
     const own = { apiVersion: "kubeproxy.config.k8s.io/v1alpha1", kind: "KubeProxyConfiguration" };
-    return withBooleanWords(merge(own, plan.kubeadm.kubeProxyConfiguration), kubeProxyFields, unquoted);
+    return withBooleanWords(merge(own, plan.kubeadm.kubeProxyConfiguration), kubeProxyFields);
 }
 
 function nodeRegistration(plan: ClusterPlan, host: NodeConfig): Tree {

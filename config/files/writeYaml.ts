@@ -19,29 +19,12 @@ const quotedText: ScalarTag = {
               ),
 };
 
-class Unquoted {
-    constructor(readonly word: string) {}
-}
-
-const unquotedWord: ScalarTag = {
-    tag: "tag:yaml.org,2002:bool",
-    default: true,
-    identify: (value) => value instanceof Unquoted,
-    resolve: (text) => text,
-    stringify: ({ value }) => (value as Unquoted).word,
-};
-
-/** Returns a value that is written as this word, such as `yes`. To write `true` instead would restart nodes that have it. */
-export function unquoted(word: string): unknown {
-    return new Unquoted(word);
-}
-
 /**
  * Writes a YAML document for kubeadm or another program of Kubernetes. It adds quotes only where they are needed: a file
  * that changes restarts nodes.
  */
 export function writeYaml(value: unknown, options: ToStringOptions & CreateNodeOptions = {}): string {
-    return stringify(value, { ...options, customTags: (tags) => [quotedText, unquotedWord, ...tags] });
+    return stringify(value, { ...options, customTags: (tags) => [quotedText, ...tags] });
 }
 
 function needsQuotes(text: string): boolean {

@@ -8,7 +8,7 @@ import { kubernetesScalar } from "../files/kubernetesScalar";
  * alone, because they have text: the value of a taint.
  * @param fields types of the settings
  */
-export function withBooleanWords(settings: Tree, fields: z.ZodType, replace: (word: string) => unknown): Tree {
+export function withBooleanWords(settings: Tree, fields: z.ZodType): Tree {
     const replaced = (tree: Tree, nested: (tree: Tree) => Tree): Tree =>
         Object.fromEntries(
             Object.entries(tree).map(([key, value]) => {
@@ -16,7 +16,7 @@ export function withBooleanWords(settings: Tree, fields: z.ZodType, replace: (wo
                     return [key, replaced(value, (below) => nested({ [key]: below }))];
                 }
                 const isMeant = isBooleanWord(value) && fields.safeParse(nested({ [key]: true })).success;
-                return [key, isMeant ? replace(value) : value];
+                return [key, isMeant ? kubernetesScalar(value) : value];
             }),
         );
     return replaced(settings, (tree) => tree);

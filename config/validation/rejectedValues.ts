@@ -1,6 +1,5 @@
 import type { z } from "zod";
 import { merge } from "../defaults/merge";
-import { kubernetesScalar } from "../files/kubernetesScalar";
 import { factsOf } from "../kubernetesReleases/releaseFacts";
 import { keepsOwnSettings } from "../schema/adoption";
 import type { CompleteClusterConfig } from "../schema/cluster";
@@ -38,7 +37,7 @@ export function rejectedValues(config: CompleteClusterConfig): Mistake[] {
 
 function ofKubelet({ kubeadm, masters, workers }: CompleteClusterConfig): Mistake[] {
     const root = "cluster.kubeadm.kubeletConfiguration";
-    const settings = withBooleanWords(kubeadm.kubeletConfiguration, kubeletFields, kubernetesScalar);
+    const settings = withBooleanWords(kubeadm.kubeletConfiguration, kubeletFields);
     const unreadable = refusedBy(kubeletFields, root, settings);
     const isOverridden = mayOverride(kubeadm) || [...masters, ...workers].every((node) => mayOverride(node.kubeadm));
     return unreadable.length > 0 || isOverridden
@@ -51,13 +50,9 @@ function ofPool(
     { kubeletConfiguration = {}, kubeletExtraArgs }: Pool,
     { kubeadm }: CompleteClusterConfig,
 ): Mistake[] {
-    const settings = withBooleanWords(kubeletConfiguration, kubeletFields, kubernetesScalar);
+    const settings = withBooleanWords(kubeletConfiguration, kubeletFields);
     const unreadable = refusedBy(kubeletFields, root, settings);
-    const merged = withBooleanWords(
-        merge(kubeadm.kubeletConfiguration, kubeletConfiguration),
-        kubeletFields,
-        kubernetesScalar,
-    );
+    const merged = withBooleanWords(merge(kubeadm.kubeletConfiguration, kubeletConfiguration), kubeletFields);
     const isOverridden = mayOverride(kubeadm) || mayOverride({ patches: {}, nodeRegistration: { kubeletExtraArgs } });
     return isOverridden || !kubeletFields.safeParse(merged).success
         ? unreadable
@@ -78,7 +73,7 @@ function mayOverride({ patches, nodeRegistration: { kubeletExtraArgs = [] } }: O
 
 function ofKubeProxy({ kubeadm }: CompleteClusterConfig): Mistake[] {
     const root = "cluster.kubeadm.kubeProxyConfiguration";
-    const settings = withBooleanWords(kubeadm.kubeProxyConfiguration, kubeProxyFields, kubernetesScalar);
+    const settings = withBooleanWords(kubeadm.kubeProxyConfiguration, kubeProxyFields);
     const unreadable = refusedBy(kubeProxyFields, root, settings);
     return unreadable.length > 0 || lacksKubeProxy(kubeadm) ? unreadable : refusedBy(kubeProxyValues, root, settings);
 }

@@ -11,16 +11,16 @@ describe("yes and no in the settings of kubelet and kube-proxy", () => {
         return { ...plan, kubeadm: { ...plan.kubeadm, ...settings } };
     }
 
-    it("stay as they are written where a boolean stands, so that running nodes keep their files", () => {
+    it("become booleans where one stands", () => {
         const plan = planWith({
             kubeletConfiguration: { serializeImagePulls: "no", authentication: { anonymous: { enabled: "Off" } } },
             kubeProxyConfiguration: { ipvs: { strictARP: "yes" }, featureGates: { SomeGate: "on" } },
         });
         const lines = initConfiguration(plan, plan.masters[0]).split(/\n */);
-        for (const line of ["serializeImagePulls: no", "enabled: Off", "strictARP: yes", "SomeGate: on"]) {
+        for (const line of ["serializeImagePulls: false", "enabled: false", "strictARP: true", "SomeGate: true"]) {
             assert.ok(lines.includes(line), line);
         }
-        assert.match(etcdKubeletConfiguration(plan), /^serializeImagePulls: no$/m);
+        assert.match(etcdKubeletConfiguration(plan), /^serializeImagePulls: false$/m);
     });
 
     it("are checked as the booleans that kubeadm reads", () => {
