@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, relative, resolve } from "node:path";
+import { projectFileIn } from "../../config/files/readProject";
 import { fullPath, readText } from "../../config/files/readText";
 import { readYaml } from "../../config/files/readYaml";
 import { isTree, type Tree } from "../../config/files/tree";
@@ -37,7 +38,7 @@ export class Project {
 
     /** @throws Error if the folder has another project, or does not have the package */
     constructor(stack: string) {
-        const file = ["Pulumi.yaml", "Pulumi.yml", "Pulumi.json"].find(existsSync);
+        const file = projectFileIn(".");
         this.description = file === undefined ? undefined : mappingIn(file);
         if (this.description && this.description.name !== projectName) {
             throw new Error(

@@ -1,12 +1,11 @@
 import { randomBytes, randomUUID } from "node:crypto";
-import { readFileSync } from "node:fs";
-import { parse } from "yaml";
 import { noPauseInRecovery } from "../../components/cluster/recovery";
 import { undeliver } from "../../components/hostFiles/delivery";
 import { snapshotKeyOnMasters } from "../../components/hostFiles/restoreKeys";
 import { lostEtcdKey } from "../../components/pki/recovered";
 import { sealFile, unseal } from "../../components/pki/seal";
 import type { ClusterPlan } from "../../config/clusterPlan";
+import { type ProjectFields, readProject } from "../../config/files/readProject";
 import { pausedWorkers } from "../../config/pools";
 import { complete, type Outcome, runStep } from "../hostSteps";
 import { type ClusterHosts, clusterKey, configOfStack, hostsOfStack } from "../stack/clusterHosts";
@@ -85,7 +84,7 @@ export async function recoverState({ agreed, say, stack }: CommandOptions): Prom
     const { kubernetesVersion } = plan;
     const [endpoint] = api.endpoint;
     const outputs = { clusterName: stack.name, endpoint, kubernetesVersion, ...kept };
-    const { name: project } = parse(readFileSync("Pulumi.yaml", "utf8")) as { name: string };
+    const { name: project } = readProject(".") as ProjectFields;
     stack.changeState((present) => {
         // The question may have been open for a long time.
         if (earlierRecovery(present, stack.name)) {

@@ -1,6 +1,4 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { parse } from "yaml";
+import { type ProjectFields, readProject } from "../../config/files/readProject";
 import { clearDeadLocks } from "./deadLocks";
 import { endOrphans } from "./orphans";
 import { withoutPendingCreates } from "./pendingCreates";
@@ -32,7 +30,7 @@ export function clearInterruptedRun(
     if (stack.status !== 0) {
         return; // the command itself reports the reason
     }
-    const { name: project } = parse(readFileSync(join(folder, "Pulumi.yaml"), "utf8")) as { name: string };
+    const { name: project } = readProject(folder) as ProjectFields;
     for (const words of [
         ...endOrphans(folder),
         ...clearDeadLocks(environment.PULUMI_BACKEND_URL, project, stack.stdout.trim()),

@@ -1,17 +1,10 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, dirname, join, relative } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
-import { parse } from "yaml";
+import { type ProjectFields, readProject } from "../../config/files/readProject";
 
 const plugin = "kubeadm-ha";
-
-/** The fields that are read of a Pulumi.yaml. */
-interface Project {
-    name: string;
-    plugins?: { providers?: { name: string }[] };
-    packages?: Record<string, unknown>;
-}
 
 /**
  * Checks that the engine can start the plugin that runs steps on hosts (package/). Otherwise the engine would fail in
@@ -19,7 +12,7 @@ interface Project {
  * @throws RunError that says what to add to Pulumi.yaml
  */
 export function requirePlugin(): void {
-    if (hasPlugin()) {
+    if (pluginOfProject() !== false) {
         return;
     }
     // The npm package runs from dist/npm.
@@ -33,11 +26,6 @@ plugins:
     );
 }
 
-/** Whether the project has the plugin. If that cannot be told, it counts as having it. */
-export function hasPlugin(): boolean {
-    return pluginOfProject() ?? true;
-}
-
 /** Whether the project has the plugin. Undefined for an inline program of the Automation API, which cannot see its project. */
 export function pluginOfProject(): boolean | undefined {
     const project = projectAbove(process.cwd());
@@ -46,12 +34,8 @@ export function pluginOfProject(): boolean | undefined {
     return isInstalled() || (project?.name === pulumi.getProject() ? Boolean(isNamed) : undefined);
 }
 
-function projectAbove(folder: string): Project | undefined {
-    const file = ["Pulumi.yaml", "Pulumi.yml"].map((name) => join(folder, name)).find(existsSync);
-    if (file) {
-        return parse(readFileSync(file, "utf8"));
-    }
-    return dirname(folder) === folder ? undefined : projectAbove(dirname(folder));
+function projectAbove(folder: string): ProjectFields | undefined {
+    return readProject(folder) ?? (dirname(folder) === folder ? undefined : projectAbove(dirname(folder)));
 }
 
 function isInstalled(): boolean {
