@@ -2,7 +2,6 @@ import { strict as assert } from "node:assert";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { ClusterConfig } from "../config/schema/cluster";
 import { run } from "../lab/run";
 import { usePackage } from "../test/support/engine/projects";
 import { UserCluster } from "../test/support/lab/userCluster";
@@ -28,12 +27,8 @@ export async function withLab<T>(work: (cluster: UserCluster) => Promise<T>, com
 }
 
 /** Lets `kubeadm-ha init` write the project. containerd gets the same settings as from the scripts. */
-export function initProject(
-    cluster: UserCluster,
-    workers = twoWorkers,
-    settings: Partial<ClusterConfig> = {},
-): Promise<void> {
-    return cluster.init([...threeMasters, ...workers], { containerd: cluster.config([], []).containerd, ...settings });
+export function initProject(cluster: UserCluster, workers = twoWorkers): Promise<void> {
+    return cluster.init([...threeMasters, ...workers], { containerd: cluster.config([], []).containerd });
 }
 
 /** Runs the work with the scripts of bench/by-hand for this version of Kubernetes. */

@@ -25,15 +25,8 @@ export class ByHand {
         return join(this.folder, "kubeconfig");
     }
 
-    /**
-     * Runs a script, which must succeed. Returns when each step ran on which host.
-     * @param variables environment variables of the script; default VERSION: that of the cluster
-     */
-    async run(
-        script: "create.sh" | "grow.sh" | "add-workers.sh" | "upgrade.sh",
-        variables: { VERSION?: string; WORKERS?: string } = {},
-    ): Promise<Span[]> {
-        const settings = { VERSION: this.version, ...variables };
+    /** Runs a script, which must succeed. Returns when each step ran on which host. */
+    async run(script: "create.sh" | "grow.sh"): Promise<Span[]> {
         const log = join(this.folder, `${script}.log`);
         const addresses = this.lab.hosts.map(({ name, address }) => [`ADDRESS_${name}`, address]);
         const child = spawn("bash", [join(__dirname, "by-hand", script)], {
@@ -43,9 +36,9 @@ export class ByHand {
                 SSH_CONFIG: this.lab.sshConfig,
                 FOLDER: this.folder,
                 LOG: log,
-                BUNDLE: `/media/kubeadm-ha/${settings.VERSION}`,
+                BUNDLE: `/media/kubeadm-ha/${this.version}`,
                 MANIFEST: this.manifest,
-                ...settings,
+                VERSION: this.version,
             },
             stdio: ["ignore", "ignore", "pipe"],
         });

@@ -1,7 +1,6 @@
 import { spawn } from "node:child_process";
 import type { TestStack } from "../test/support/engine/stack";
 import { ProcessSampler } from "./processSampler";
-import { ratio, seconds } from "./statistics";
 
 /** Removes the variables with which `npm run pulumi` is faster than a user's `pulumi`. */
 export const plainPulumi: NodeJS.ProcessEnv = {
@@ -14,9 +13,6 @@ export const plainPulumi: NodeJS.ProcessEnv = {
 /** Cost of one run of the engine. */
 export interface Cost {
     milliseconds: number;
-    /** Largest resident memory in bytes, of the engine and of the program's Node. */
-    engineMemory: number;
-    nodeMemory: number;
     /** Bytes that the engine has written, nearly all of them to the state. */
     written: number;
     /** CPU seconds by program: "pulumi", "node", "pulumi-resource-command" … */
@@ -49,21 +45,9 @@ export async function measured(stack: TestStack, args: string[], environment: No
     }
     return {
         milliseconds,
-        engineMemory: session.largest("pulumi", "memory"),
-        nodeMemory: session.largest("node", "memory"),
-        written: session.largest("pulumi", "written"),
+        written: session.written("pulumi"),
         cpu: session.cpu(),
     };
-}
-
-export function timeOf({ milliseconds }: Cost): number {
-    return milliseconds;
-}
-
-/** Returns the times of both sides of a comparison, and their ratio. */
-export function columnsOf(own: Cost[], other: Cost[], what: (cost: Cost) => number): string[] {
-    const [one, two] = [own.map(what), other.map(what)];
-    return [seconds(one), seconds(two), ratio(one, two)];
 }
 
 /** CPU milliseconds of all its processes. Other work on the machine hardly changes them. */

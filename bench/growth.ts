@@ -33,7 +33,7 @@ export async function growth(say: Say, { rounds = 3, sizes = [2, 30], against }:
 async function rowsFor(hosts: StandInHosts, workers: number, rounds: number, against?: string): Promise<string[][]> {
     const sides = sidesOf(against).map(({ title, commit }) => ({
         title,
-        own: new LoopbackStack(hosts, "command", commit),
+        own: new LoopbackStack(hosts, commit),
         before: "",
         costs: [] as CostOfUp[],
     }));

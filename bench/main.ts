@@ -8,18 +8,11 @@ import { inWords } from "../toolchain/duration";
 import { ensure, pulumiPieces } from "../toolchain/ensure";
 import { projectFolder } from "../toolchain/projectState";
 import { runMain } from "../toolchain/runMain";
-import { cpuShares } from "./cpuShares";
 import { createAndGrow } from "./createAndGrow";
-import { fromNothing } from "./fromNothing";
 import { growth } from "./growth";
-import { joinWorkers } from "./joinWorkers";
-import { noop } from "./noop";
 import { pageOf } from "./page";
-import { preview } from "./preview";
 import type { Bench, BenchOptions, Section } from "./section";
-import { stateOfWorkers } from "./stateOfWorkers";
 import { status } from "./status";
-import { upgrade } from "./upgrade";
 import { upOfMany } from "./upOfMany";
 import { versionAt } from "./versions";
 
@@ -29,20 +22,9 @@ const benches: Bench[] = [
         words: "create and grow on the lab's hosts, compared with a shell script",
         run: createAndGrow,
     },
-    { name: "cpu", words: "our share of the CPU time in a create", run: cpuShares },
-    { name: "workers", words: "20 workers that join at once, compared with a shell script", run: joinWorkers },
-    {
-        name: "upgrade",
-        words: "upgrade to the newest minor version, compared with kubeadm's documented sequence",
-        run: upgrade,
-    },
     { name: "status", words: "status of seven hosts, compared with a login to each", run: status },
-    { name: "noop", words: "pulumi up that changes nothing, compared with a program that does nothing", run: noop },
-    { name: "preview", words: "pulumi preview of 10 to 1,000 workers, compared with the same program", run: preview },
-    { name: "state", words: "size of each worker's state, and of its parts", run: stateOfWorkers },
     { name: "growth", words: "Pulumi's work in a growth, with 2 and 30 workers", run: growth },
     { name: "up", words: "Pulumi's work in a create, a growth and a change, with 100 workers", run: upOfMany },
-    { name: "nothing", words: "time that npm start takes on an empty cache, as recorded here", run: fromNothing },
 ];
 
 const program = new Command("npm run bench --")

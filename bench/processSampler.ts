@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 
 /** Clock ticks per second in /proc. They are the same on every Linux. */
-export const ticks = 100;
+const ticks = 100;
 
 const sampleEvery = 100;
 
@@ -17,7 +17,6 @@ export interface Candidate {
 
 interface Process {
     program: string;
-    memory: number;
     written: number;
     cpu: number;
 }
@@ -34,9 +33,9 @@ export class ProcessSampler {
         clearInterval(this.timer);
     }
 
-    /** Returns the largest value of the program's processes, in bytes. */
-    largest(program: string, what: "memory" | "written"): number {
-        return Math.max(0, ...this.of(program).map((process) => process[what]));
+    /** Returns the most bytes that one of the program's processes has written. */
+    written(program: string): number {
+        return Math.max(0, ...this.of(program).map(({ written }) => written));
     }
 
     /** Returns the CPU seconds by program. */
@@ -73,10 +72,9 @@ export class ProcessSampler {
             return; // It has ended, but its parent has not read its status yet.
         }
         const program = command.split("/").pop() as string;
-        const [, memory = "0"] = /^VmHWM:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, "utf8")) ?? [];
         const cpu = (Number(fields[11]) + Number(fields[12])) / ticks;
         const [, written = "0"] = /^wchar: (\d+)$/m.exec(readFileSync(`/proc/${pid}/io`, "utf8")) ?? [];
-        this.processes.set(pid, { program, memory: Number(memory) * 1024, written: Number(written), cpu });
+        this.processes.set(pid, { program, written: Number(written), cpu });
     }
 
     private of(program: string): Process[] {

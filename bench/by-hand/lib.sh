@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Functions of create.sh, grow.sh, add-workers.sh and upgrade.sh. The caller sets SSH_CONFIG, LOG (a line for each step),
+# Functions of create.sh and grow.sh. The caller sets SSH_CONFIG, LOG (a line for each step),
 # FOLDER (for files), VERSION (of Kubernetes), BUNDLE (a path on every host), and the hosts' addresses as ADDRESS_lb,
 # ADDRESS_m1 …
 
