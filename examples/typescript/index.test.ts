@@ -17,7 +17,8 @@ describe("the cluster", () => {
         const isPreview = true; // only a preview runs without the login key and known_hosts
         await pulumi.runtime.setMocks(mocks, "typescript-cluster", "test", isPreview);
         const program: typeof import("./index") = require("./index");
-        kubeconfig = await new Promise((resolve) => program.kubeconfig.apply(resolve));
+        const outputs = await program();
+        kubeconfig = await new Promise((resolve) => outputs.kubeconfig.apply(resolve));
     });
 
     it("has three masters, so that one can fail", () => {

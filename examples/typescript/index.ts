@@ -1,14 +1,17 @@
 // A highly available cluster. docs/components.md says how to install the npm package kubeadm-ha.
 import { KubeadmCluster } from "kubeadm-ha";
 
-export const { kubeconfig } = new KubeadmCluster("prod", {
-    kubernetesVersion: "1.37.2",
-    ssh: { user: "ops", knownHosts: "./known_hosts" },
-    loadBalancer: { host: "192.0.2.10" },
-    masters: [
-        { name: "m1", host: "192.0.2.11" },
-        { name: "m2", host: "192.0.2.12" },
-        { name: "m3", host: "192.0.2.13" },
-    ],
-    workers: [{ name: "w1", host: "192.0.2.21" }],
-});
+export = async () => {
+    const { kubeconfig } = await KubeadmCluster.create("prod", {
+        kubernetesVersion: "1.37.2",
+        ssh: { user: "ops", knownHosts: "./known_hosts" },
+        loadBalancer: { host: "192.0.2.10" },
+        masters: [
+            { name: "m1", host: "192.0.2.11" },
+            { name: "m2", host: "192.0.2.12" },
+            { name: "m3", host: "192.0.2.13" },
+        ],
+        workers: [{ name: "w1", host: "192.0.2.21" }],
+    });
+    return { kubeconfig };
+};

@@ -79,7 +79,7 @@ describe("npm package", function () {
         ]) {
             const { stdout } = spawnSync(tsc, [...compile, ...settings], { cwd: folder, encoding: "utf8" });
             assert.deepEqual(stdout.match(/^.*TS\d+: .*/gm), [
-                "wrong.ts(5,5): error TS2322: Type 'number' is not assignable to type 'string'.",
+                "wrong.ts(6,9): error TS2322: Type 'number' is not assignable to type 'string'.",
             ]);
         }
     });
