@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 
 /** The npm package has no lock file. */
-const isClone = existsSync(join(__dirname, "..", "package-lock.json"));
+export const isClone: boolean = existsSync(join(__dirname, "..", "package-lock.json"));
 
 /**
  * Returns how the user runs one of this project's commands: `npm run check -- --json` in a clone,

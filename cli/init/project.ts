@@ -98,10 +98,6 @@ export class Project {
             `# yaml-language-server: $schema=${this.installed}/config/stack.schema.json\n` +
             `# All settings: ${this.installed}/docs/configuration.md\nconfig:\n`;
         files.set(this.stackFile, withCluster(this.stackFile, textOf(this.stackFile) ?? header, config));
-        const manifest = this.installed === "." ? undefined : textOf("package.json");
-        if (manifest) {
-            files.set("package.json", withScripts(manifest));
-        }
         if (knownHosts.added) {
             files.set(knownHosts.file, withLines(knownHosts.file, knownHosts.added));
         }
@@ -126,28 +122,6 @@ function missingIgnores({ ssh }: ClusterConfig): string {
         .filter((line) => !present.some((other) => `${bare(line)}/`.startsWith(`${other}/`)))
         .map((line) => `${line}\n`)
         .join("");
-}
-
-/** Adds the missing ones of the scripts that the docs and the hosts' messages name: `npm run status`. */
-function withScripts(text: string): string {
-    const manifest = JSON.parse(text);
-    const missing = [
-        "check",
-        "check-plan",
-        "cis",
-        "config",
-        "defragment",
-        "recover",
-        "repair",
-        "snapshot",
-        "status",
-        "verify",
-    ]
-        .filter((name) => manifest.scripts?.[name] === undefined)
-        .map((name) => [name, `kubeadm-ha ${name}`]);
-    const scripts = { ...manifest.scripts, ...Object.fromEntries(missing) };
-    const indent = /^[ \t]+(?=")/m.exec(text)?.[0] ?? 2;
-    return missing.length > 0 ? `${JSON.stringify({ ...manifest, scripts }, null, indent)}\n` : text;
 }
 
 /** Writes files, then runs `finish`. If anything fails, all files are as before. */

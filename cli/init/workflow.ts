@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Document, parseDocument, type YAMLMap, type YAMLSeq } from "yaml";
+import { isClone } from "../../config/commandLine";
 import { isSecret } from "./ciVariables";
 
 export type CiSystem = "github" | "gitlab";
@@ -27,6 +28,7 @@ export function workflowText(system: CiSystem, facts: WorkflowFacts): string {
         .replace(/^# To copy it.*\n/m, "")
         .replace(/^( *)preview:$/m, `$1${facts.name}:`)
         .replaceAll("--stack prod", `--stack ${facts.stack}`)
+        .replace("npx kubeadm-ha check-plan", isClone ? "npm run -s check-plan --" : "$&")
         .replace(/(npm ci --ignore-scripts) # from a Git URL: (.*)/, facts.isFromGit ? "$2" : "$1")
         .replace(/(variables of the environment:) .*/, `$1 ${facts.variables.join(", ")}.`);
     const workflow = parseDocument(example);

@@ -138,7 +138,7 @@ export function profileWarnings(config: CompleteClusterConfig): string[] {
     const controls = [...new Set(left.flatMap((setting) => setting.controls))];
     return controls.length > 0
         ? [
-              `profile ${config.profile}: other settings exclude its defaults for ${controls.join(", ")}; 'npm run cis' shows whether the cluster fulfils these controls`,
+              `profile ${config.profile}: other settings exclude its defaults for ${controls.join(", ")}; the command cis shows whether the cluster fulfils these controls`,
           ]
         : [];
 }

@@ -58,6 +58,6 @@ jobs:
         run: |
           allow=()
           if [ "$MASTERS_MAY_GO" = true ]; then allow=(--allow-removing-masters); fi
-          npm run -s check-plan -- "${allow[@]}" "$RUNNER_TEMP/plan.json" | tee -a "$GITHUB_STEP_SUMMARY"
+          npx kubeadm-ha check-plan "${allow[@]}" "$RUNNER_TEMP/plan.json" | tee -a "$GITHUB_STEP_SUMMARY"
         env:
           MASTERS_MAY_GO: ${{ contains(github.event.pull_request.labels.*.name, 'allow-master-removal') }}

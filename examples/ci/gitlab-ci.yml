@@ -37,6 +37,6 @@ preview:
         *,allow-master-removal,*) allow=--allow-removing-masters ;;
         *) allow= ;;
       esac
-      npm run -s check-plan -- $allow plan.json
+      npx kubeadm-ha check-plan $allow plan.json
     - pulumi preview --stack prod --diff
     - exit "$failed"

@@ -60,7 +60,7 @@ describe("the README's way @long", function () {
         assert.match(kubectl("-n kube-system get pod kube-apiserver-m3 -o yaml"), /=NodeRestriction,PodNodeSelector/);
         kubectl("-n kube-system rollout status deployment/coredns daemonset/kube-proxy --timeout=180s");
         kubectl("-n kube-flannel rollout status daemonset/kube-flannel-ds --timeout=180s");
-        assert.match(project.run("npm run status -- --stack prod"), /^m1 .*\bReady\b/m);
+        assert.match(project.run("npx kubeadm-ha status --stack prod"), /^m1 .*\bReady\b/m);
         assert.match(project.run(commands("README.md", "Preview in CI")), /Nothing changes/);
     });
 
@@ -90,7 +90,7 @@ describe("the README's way @long", function () {
     it("refuses a new host whose sudo logs its input", async () => {
         await cluster.lab.ssh("w2", "echo 'Defaults log_input' >/etc/sudoers.d/log");
         try {
-            assert.match(project.run("npm run check -- w2 || echo refused"), /sudo logs its input.*refused/s);
+            assert.match(project.run("npx kubeadm-ha check w2 || echo refused"), /sudo logs its input.*refused/s);
         } finally {
             await cluster.lab.ssh("w2", "rm /etc/sudoers.d/log");
         }
@@ -103,7 +103,7 @@ describe("the README's way @long", function () {
             iptables -A INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT && iptables -P INPUT DROP
             ip address change ${address("w2")}/24 dev eth0 valid_lft 86400 preferred_lft 86400`;
         await cluster.lab.ssh("w2", "bash -e", { stdin });
-        const checked = project.run("npm run check -- w2 || [ $? = 2 ]");
+        const checked = project.run("npx kubeadm-ha check w2 || [ $? = 2 ]");
         const said = project.run("pulumi up --yes --skip-preview");
         for (const finding of ["99-other.conflist", "no rule accepts the pod network", "leased by DHCP"]) {
             assert.ok(checked.includes(finding), checked);

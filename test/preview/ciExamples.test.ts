@@ -2,7 +2,7 @@ import { strict as assert } from "node:assert";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { engines, scripts } from "../../package.json";
+import { engines } from "../../package.json";
 import { projectFolder } from "../../toolchain/projectState";
 import { versions } from "../../toolchain/versions";
 import { github, githubSteps, gitlab, runOnGithub, runOnGitlab } from "../support/engine/ciExample";
@@ -55,11 +55,8 @@ describe("CI examples", () => {
                 assert.ok(!run({ plan: plan("grow"), previewStatus: 255 }).passes);
             });
 
-            it("uses existing npm scripts and the right label", () => {
+            it("uses the right label", () => {
                 const text = readFileSync(join(projectFolder, "examples", "ci", name), "utf8");
-                const used = [...text.matchAll(/npm run -s (\S+)/g)].map(([, script]) => script);
-                assert.deepEqual(used, ["check-plan"]);
-                assert.ok(used.every((script) => script in scripts));
                 assert.ok(text.includes(label));
             });
         });

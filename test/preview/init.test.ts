@@ -248,14 +248,6 @@ describe("init", function () {
         await assertRefused({}, /has a stack prod already/);
     });
 
-    it("adds the npm scripts that the docs and messages name, and keeps the user's", async () => {
-        writeFileSync(join(folder, "package.json"), '{\n\t"scripts": { "check": "mine" }\n}\n');
-        await run();
-        const { scripts } = JSON.parse(text("package.json"));
-        assert.deepEqual([scripts.check, scripts.snapshot], ["mine", "kubeadm-ha snapshot"]);
-        assert.match(text("package.json"), /^\t"scripts"/m);
-    });
-
     it("refuses the stack of another folder, also before that has resources", async () => {
         await run();
         rmSync(join(folder, "Pulumi.prod.yaml"));

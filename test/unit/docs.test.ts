@@ -109,7 +109,7 @@ describe("documentation", () => {
             readFileSync(join(projectFolder, "examples", "ci", name), "utf8"),
         );
         for (const line of lines.trim().split("\n")) {
-            const command = line.split(" -- ")[0].split(" > ")[0];
+            const command = line.replace(/( >)? plan\.json$/, "");
             assert.ok(
                 examples.every((example) => example.includes(command)),
                 command,

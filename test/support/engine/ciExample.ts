@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse } from "yaml";
@@ -68,9 +68,10 @@ type Run = (script: string, env: NodeJS.ProcessEnv) => Outcome;
 function inWorkspace<T>({ plan, previewStatus = 0 }: PullRequest, use: (workspace: string, run: Run) => T): T {
     const workspace = mkdtempSync(join(tmpdir(), "ci-example-"));
     try {
-        for (const part of ["cli", "components", "toolchain", "node_modules", "package.json"]) {
-            symlinkSync(join(projectFolder, part), join(workspace, part));
-        }
+        const installed = join(workspace, "node_modules", ".bin");
+        mkdirSync(installed, { recursive: true });
+        const command = `#!/bin/sh\nexec "${projectFolder}/node_modules/.bin/tsx" "${projectFolder}/cli/main.ts" "$@"\n`;
+        writeFileSync(join(installed, "kubeadm-ha"), command, { mode: 0o755 });
         const bin = join(workspace, "bin");
         mkdirSync(bin);
         copyFileSync(plan, join(bin, "plan"));
@@ -83,7 +84,7 @@ function inWorkspace<T>({ plan, previewStatus = 0 }: PullRequest, use: (workspac
                 {
                     cwd: workspace,
                     encoding: "utf8",
-                    env: { ...process.env, PATH: `${bin}:${process.env.PATH}`, ...env },
+                    env: { ...process.env, PATH: `${bin}:${process.env.PATH}`, npm_config_offline: "true", ...env },
                 },
             );
             return { passes: status === 0, log: stdout + stderr };

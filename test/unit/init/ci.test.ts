@@ -46,6 +46,10 @@ describe("init --ci", () => {
             assert.match(setUp(system).text, /[-:] npm ci --allow-git=root$/m);
         });
 
+        it(`${system}: runs the script of a clone, which has no compiled command`, () => {
+            assert.match(setUp(system).text, /npm run -s check-plan -- /);
+        });
+
         it(`${system}: gets its secrets from a protected environment of the stack`, () => {
             const { text, advice } = setUp(system);
             const workflow = parse(text);
