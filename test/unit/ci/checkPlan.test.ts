@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { type Judgement, judgePlan } from "../../../cli/checkPlan/judgement";
 import { projectFolder } from "../../../toolchain/projectState";
 import { assertGolden } from "../../support/golden";
+import { savedAs } from "../../support/userFiles";
 
 const fileOf = (name: string) => join(projectFolder, "test", "golden", "plans", "ci", `${name}.json`);
 /** Plan that the real engine created (test/preview/ciCheck.test.ts). */
@@ -256,18 +257,18 @@ describe("CI check of a plan", () => {
     });
 
     describe("command line", () => {
-        const run = (args: string[], input?: string) =>
+        const run = (args: string[], input?: string | Buffer) =>
             spawnSync("npm", ["run", "-s", "check-plan", "--", ...args], {
                 cwd: projectFolder,
                 encoding: "utf8",
                 input,
             });
 
-        it("reads a plan from a file or stdin, and fails if the plan is refused", () => {
+        it("reads a plan from a file or stdin, also from PowerShell, and fails if the plan is refused", () => {
             const { status, stdout } = run([fileOf("shrink")]);
             assert.equal(status, 1);
             assert.match(stdout, /master plan-m5 leaves/);
-            assert.equal(run(["--allow-removing-masters"], planOf("shrink")).status, 0);
+            assert.equal(run(["--allow-removing-masters"], savedAs["UTF-16LE"](planOf("shrink"))).status, 0);
         });
 
         it("fails with a message for an empty plan or an unknown option", () => {

@@ -50,7 +50,7 @@ describe("limits of runner: command", () => {
             writeFileSync("credentials.json", JSON.stringify({ current: "s3://state" }));
             assert.match(warnings(31), /^With 31 hosts and the state in a bucket, 'runner: plugin'/);
             assert.equal(warnings(30), "");
-            writeFileSync("Pulumi.yaml", "backend: { url: 'file://.' }");
+            writeFileSync("Pulumi.yml", "backend: { url: 'file://.' }");
             assert.equal(warnings(31), "");
             process.env.PULUMI_BACKEND_URL = "azblob://state";
             assert.match(warnings(31), /bucket/);
