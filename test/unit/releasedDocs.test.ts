@@ -5,6 +5,7 @@ import { join } from "node:path";
 import type { Command } from "commander";
 import { configTable } from "../../config/schema/configTable";
 import { scripts } from "../../package.json";
+import { pieces } from "../../toolchain/pieces";
 import { projectFolder } from "../../toolchain/projectState";
 import { program } from "../support/commandReference";
 import { type Page, pagesOf } from "../support/docs";
@@ -80,6 +81,14 @@ describe(`what the docs of ${release.version} show`, () => {
             assertKept(
                 lines.flatMap(([, name, rest]) => usesOf(name, rest)),
                 50,
+            );
+        });
+
+        it("exists as a piece of the toolchain", () => {
+            const names = firstColumn(textOf("docs/toolchain.md")).filter((name) => /^[a-z-]+$/.test(name));
+            assertKept(
+                names.map((name) => ({ name, works: pieces.some((piece) => piece.name === name) })),
+                8,
             );
         });
 
