@@ -17,9 +17,6 @@ readonly announced_edits=/run/kubeadm-ha/announced-edits listed_settings=/run/ku
 # With `drift: true`, steps get the number of times that the user has asked to revert changes by hand.
 readonly requested_reverts=/run/kubeadm-ha/repairs known_reverts=/var/lib/kubeadm-ha/settings-reverts
 
-# For `idly` (wait.sh).
-around_wait=outside_record
-
 # Runs before begin_record.
 begin_edits() {
   [ -d "${recorded%/*}" ] || return 0

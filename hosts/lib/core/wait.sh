@@ -3,9 +3,12 @@
 [[ -v lib_wait ]] && return
 readonly lib_wait=1
 . "$STEP_LIB/core/say.sh"
+if [ -n "${STEP_WRITES_SETTINGS:-}" ]; then
+  . "$STEP_LIB/core/edits.sh"
+fi
 
 # idly COMMAND…: runs a command that takes time, and writes none of the host's settings (edits.sh).
-idly() { ${around_wait:+"$around_wait"} "$@"; }
+idly() { if [ -n "${STEP_WRITES_SETTINGS:-}" ]; then outside_record "$@"; else "$@"; fi; }
 
 # within SECONDS COMMAND…: retries the command until it succeeds; returns 1 if the time is over first.
 within() {

@@ -51,7 +51,7 @@ describe("an edit by hand while a step runs (hosts/step)", () => {
             mkdirSync(join(obstacle, "unsaved-before"), { recursive: true }); // not even root can write such a file
             step("maintain", `echo second >${scheduler}`);
             rmSync(obstacle, { recursive: true, force: true });
-            assert.equal(step("snapshot", 'cut -f1 "$edits"').stdout, `${host.path}/${etcd}\n`);
+            assert.equal(step("snapshot", "cut -f1 run/kubeadm-ha/edits").stdout, `${host.path}/${etcd}\n`);
             assertOnlyEdit("first\n");
         });
     }
@@ -67,8 +67,7 @@ describe("an edit by hand while a step runs (hosts/step)", () => {
     }
 
     function step(name: string, script: string): ShellRun {
-        const libraries = '. "$STEP_LIB/core/edits.sh"; . "$STEP_LIB/core/wait.sh"';
-        host.write(`scripts/steps/${name}.sh`, `set -euo pipefail; ${libraries}\n${script}\n`);
+        host.write(`scripts/steps/${name}.sh`, `set -euo pipefail; . "$STEP_LIB/core/wait.sh"\n${script}\n`);
         const run = host.run([], `bash scripts/step ${name}`);
         assert.equal(run.status, 0, run.stderr);
         return run;
