@@ -43,7 +43,7 @@ if ! attempt_finished; then
 fi
 # An earlier attempt may have stopped kubelet, or left it pausing between two starts of etcd.
 if etcd_runs; then run systemctl start kubelet; else run systemctl restart kubelet; fi
-waiting_until "the learner has caught up and votes" within 120 promote_own_member || promote_without_kubelet
+waiting_until "the learner has caught up and votes" within 120 promote_own_member || promote_without_kubelet || refuse_stalled_learner
 etcd_endpoints=https://127.0.0.1:2379
 wait_for_member 60 "etcd is healthy"
 restrict_files

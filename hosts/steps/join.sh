@@ -114,6 +114,7 @@ wait_for_earlier_masters() {
     # Each question starts a process in a pod, on the cores that the other master may need.
     until votes "$name" || [ "$SECONDS" -ge "$end" ]; do sleep 1; done
     end_activity
+    grep -qxF "$name" <<<"$voting" || await_other_learner
   done
 }
 
@@ -123,24 +124,92 @@ votes() {
   voting=$(list_members | awk '$3 == "voter" { print $2 }') && grep -qxF "$1" <<<"$voting"
 }
 
+# --skip-phases would replace the user's.
+can_skip_phases() { ! grep -q '^skipPhases:' "$join_settings"; }
+
 # Runs the phases of `join` that only check, pull images and write files.
 prepare_control_plane() {
-  ! grep -q '^skipPhases:' "$join_settings" || return 0 # --skip-phases would replace the user's
+  can_skip_phases || return 0
   run kubeadm join phase preflight --config "$join_settings" --ignore-preflight-errors "$etcd_folder_check" \
     || die "kubeadm join ended with status $?"
   run kubeadm join phase control-plane-prepare all --config "$join_settings" || die "kubeadm join ended with status $?"
   join+=("--skip-phases=preflight,control-plane-prepare")
 }
 
-# finish_with_slow_learner STATUS: kubeadm waits only two minutes for a learner. Run again, it accepts the member that votes already.
-# Source: kubeadm, addMember and MemberPromote in app/util/etcd/etcd.go
+# join_without PHASES: for a member that votes already, these include etcd-join. It would write the present members into the static pod,
+# and so restart this one. Source: kubeadm, CreateStackedEtcdStaticPodManifestFile in app/phases/etcd/local.go
+join_without() { register_promptly run kubeadm join --config "$join_settings" "--skip-phases=$1"; }
+
+# finish_with_slow_learner STATUS: kubeadm waits only two minutes for this host's learner, or for the place of another host's.
 finish_with_slow_learner() {
-  local member done_phases=preflight,control-plane-prepare,kubelet-start
-  { is_stacked_master && ! grep -q '^skipPhases:' "$join_settings" && etcd_runs \
-    && member=$(own_member_id) && ! is_voter "$member"; } || die "kubeadm join ended with status $1"
-  promote_without_kubelet
-  say "finishes its join (kubeadm join)"
-  register_promptly run kubeadm join --config "$join_settings" "--skip-phases=$done_phases" || die "kubeadm join ended with status $?"
+  local status=$1 member learner done_phases=preflight,control-plane-prepare,kubelet-start
+  # kubelet's settings show that kubeadm has got as far as etcd.
+  while is_stacked_master && can_skip_phases && [ -e /var/lib/kubelet/config.yaml ] && member=$(own_member_id); do
+    if [ -z "$member" ] && ! has_no_learner; then
+      await_other_learner
+    elif [ -n "$member" ] && etcd_runs && ! is_voter "$member"; then
+      promote_without_kubelet || refuse_stalled_learner
+      done_phases+=,etcd-join
+    else
+      break
+    fi
+    say "finishes its join (kubeadm join)"
+    join_without "$done_phases" && return || status=$?
+  done
+  die "kubeadm join ended with status $status"
+}
+
+# Prints a digest of what a master joins with. It is the second line of the attempt's marker.
+join_inputs() {
+  { find "$cluster_ca" /etc/kubeadm-ha/{join,kubeadm}.yaml "$patches" "$wanted_control_plane_files" -type f -exec sha256sum {} + 2>/dev/null || true; } \
+    | sort | sha256sum
+}
+
+# Goes on with the etcd member of an earlier attempt, which may have needed hours for its data. Fails if the join must begin anew.
+continue_with_member() {
+  local member
+  attempt_cut_off && can_skip_phases && [ "$(sed -n 2p "$attempt_marker")" = "$(join_inputs)" ] && [ -e "$member_manifest" ] || return 1
+  member=$(own_member_id "$found_members") || exit 1
+  [ -n "$member" ] || return 1
+  found_members=''
+  etcd_runs || run systemctl restart kubelet || return 1
+  waiting_until "its etcd member runs" within 60 steady 5 etcd_runs || return 1
+  say "continues its join, with the data that its etcd member has"
+  is_voter "$member" || promote_without_kubelet || return 1
+  run systemctl stop kubelet
+  tell_not_ready
+  join_without preflight,etcd-join || { start_stopped_kubelet && return 1; }
+}
+
+join_anew() {
+  if is_stacked_master; then remove_own_member "$found_members"; fi
+  if attempt_cut_off; then
+    say "cleans up after an interrupted join"
+    clear_node
+    tell_not_ready
+    found_members='' # that has taken a while
+  else
+    note_foreign_files
+    if [ -n "$namesake" ]; then tell_not_ready; fi
+  fi
+  if is_stacked_master; then
+    claim_etcd_data
+    refuse_dead_member "$found_members"
+  fi
+  mark_attempt begun
+  receive_files # the PKI; a host that was refused never gets it
+  place_serving_certificate
+  if [ "$ROLE" = master ]; then
+    place_control_plane_files "$wanted_control_plane_files"
+    keep_restore_keys
+    write_out
+    join_inputs >>"$attempt_marker"
+  fi
+  say "joins as $ROLE (kubeadm join)"
+  join=(run kubeadm join --config "$join_settings" --ignore-preflight-errors "$etcd_folder_check")
+  if is_stacked_master; then wait_for_earlier_masters; fi
+  if [ "$ROLE" = master ]; then join=(register_promptly "${join[@]}"); fi
+  "${join[@]}" || finish_with_slow_learner $?
 }
 
 # A `leave` that was killed could not uncordon the node, and the user has put the host back into the configuration.
@@ -184,35 +253,8 @@ if ! attempt_finished; then
     receive_file # the administrator's kubeconfig
     refuse_cloned_machine
   fi
-  if is_stacked_master; then
-    find_etcd_elsewhere
-    remove_own_member "$found_members"
-  fi
-  if attempt_cut_off; then
-    say "cleans up after an interrupted join"
-    clear_node
-    tell_not_ready
-    found_members='' # that has taken a while
-  else
-    note_foreign_files
-    if [ -n "$namesake" ]; then tell_not_ready; fi
-  fi
-  if is_stacked_master; then
-    claim_etcd_data
-    refuse_dead_member "$found_members"
-  fi
-  mark_attempt begun
-  receive_files # the PKI; a host that was refused never gets it
-  place_serving_certificate
-  if [ "$ROLE" = master ]; then
-    place_control_plane_files "$wanted_control_plane_files"
-    keep_restore_keys
-  fi
-  say "joins as $ROLE (kubeadm join)"
-  join=(run kubeadm join --config "$join_settings" --ignore-preflight-errors "$etcd_folder_check")
-  if is_stacked_master; then wait_for_earlier_masters; fi
-  if [ "$ROLE" = master ]; then join=(register_promptly "${join[@]}"); fi
-  "${join[@]}" || finish_with_slow_learner $?
+  if is_stacked_master; then find_etcd_elsewhere; fi
+  { is_stacked_master && continue_with_member; } || join_anew
   if [ "$ROLE" = master ]; then embed_trusted_cas; fi
   mark_attempt finished
 elif ! is_registered; then

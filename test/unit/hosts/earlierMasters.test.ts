@@ -16,6 +16,8 @@ function waitFor(earlier: string[], answersAsLearner: number, probed = "", joinS
             ["etcd/members"],
             `
             . <(sed -n '/^wait_for_earlier_masters()/,/^}/p; /^votes()/,/^}/p; /^prepare_control_plane()/,/^}/p' scripts/steps/join.sh)
+            . <(grep '^can_skip_phases()' scripts/steps/join.sh)
+            await_other_learner() { :; } # test/steps/slowLearner.test.ts has it
             sleep() { SECONDS=$((SECONDS + 5)); }
             etcdctl() {
                 echo "$*" >>asked

@@ -52,6 +52,11 @@ add_member() {
 promote_member() {
   [ "$id" = "$1" ] || return 0
   member_runs "$name" || reply learner-not-ready
+  if [ "$standing" = learner ] && [ -e "$cluster/lacking.$name" ] && [ "$(<"$cluster/lacking.$name")" != 0 ]; then
+    echo $(($(<"$cluster/lacking.$name") - 1)) >"$cluster/lacking.$name"
+    head --bytes 1M /dev/urandom >>"$SANDBOX/$name/var/lib/etcd/member/snap/db"
+    reply learner-not-ready
+  fi
   sed -i s/learner/voter/ "$cluster/members/$name"
   reply member-promoted
 }
@@ -124,6 +129,10 @@ etcdctl() {
     'downgrade cancel') rm -f "$cluster/downgrade" && raise_etcd_version ;;
     'alarm disarm') disarm ;;
     'snapshot save '*) tar --create --file "$3" --directory "$cluster" nodes cordons version || status=$? ;;
+    # Source: etcd, etcdctl/README.md
+    'put /kubeadm-ha/learner '*) echo "$3" >"$cluster/learner" && echo OK ;;
+    'get /kubeadm-ha/learner --print-value-only') [ ! -e "$cluster/learner" ] || cat "$cluster/learner" ;;
+    'del /kubeadm-ha/learner') rm -f "$cluster/learner" && echo 1 ;;
     'get /registry/ '*) for node in "$cluster"/nodes/*; do name=${node##*/} answer key; done ;;
     'get /registry/'*) ;; # there are only Nodes
     *) unknown ;;

@@ -100,6 +100,11 @@ run_phase() {
     'join preflight '*) preflight && need_api ;;
     'join control-plane-prepare master '*) write_certificates && write_kubeconfigs admin controller-manager scheduler && write_control_plane ;;
     'join kubelet-start worker '*) cp "$HOST_ROOT/run/kubeadm-ha/cluster-ca.crt" "$kubernetes/pki/ca.crt" && start_kubelet ;;
+    # Source: kubeadm, app/cmd/phases/join/kubelet.go
+    'join kubelet-start '*)
+      if [ -e "$cluster/nodes/$HOST" ] && kubelet_runs "$HOST"; then refuse "a Ready Node has this name"; fi
+      start_kubelet
+      ;;
     *' kubelet-start '*) start_kubelet ;;
     'join etcd-join master stacked') join_etcd ;;
     'join kubelet-wait-bootstrap worker '*) address=${addresses[lb]} write_kubeconfigs kubelet ;;
