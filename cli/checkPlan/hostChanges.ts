@@ -23,6 +23,7 @@ export function hostChanges(part: Part, elsewhere: ChangesElsewhere): string[] {
         has(part, "update", "maintain-etcd") && "restarts etcd if its version, its settings or its CA differ",
         elsewhere.etcdMembers && "restarts its API server with other etcd members",
         ...drains,
+        ofKinds(part, ["node"]).some((one) => one.needsCheckpoints) && "is drained for kubelet's CPU or memory manager",
         has(part, "delete", "drain") && "is uncordoned",
         ofKinds(part, ["back-ends"]).some(({ changed }) => changed.length > 0) &&
             "reloads nginx with new backends or settings",

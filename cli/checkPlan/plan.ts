@@ -1,6 +1,6 @@
 import { basename } from "node:path";
 import { z } from "zod";
-import { maintainedVersion } from "../../components/hostFiles/maintainCommand";
+import { maintainedVersion, needsCheckpoints } from "../../components/hostFiles/maintainCommand";
 import { clusterType, foundingType } from "../../components/pulumi/clusterTypes";
 import { stashType, stepTypes } from "../../components/pulumi/pluginTypes";
 import { attemptSuffix, probePrefix } from "../../components/pulumi/resourceNames";
@@ -93,6 +93,8 @@ export interface PlannedResource {
     retained: boolean;
     /** Old and new Kubernetes version of the node: "1.36.3". Only set for a node's resource. */
     versions: { old?: string; new?: string };
+    /** Whether the node is drained for new settings of kubelet. */
+    needsCheckpoints: boolean;
     /** Old and new ports of `forward`. Only a load balancer's step `back-ends` has any. */
     ports: { old: string[]; new: string[] };
     /** The host that initializes the cluster. Only set for its record (components/nodes/initHost.ts). */
@@ -148,6 +150,7 @@ export function readPlan(text: string): Plan {
                     oldState?.inputs.digest !== newState?.inputs.digest,
                 retained: oldState?.retainOnDelete ?? false,
                 versions: { old: versionIn(oldState), new: versionIn(newState) },
+                needsCheckpoints: needsCheckpoints(String(oldState?.inputs.update), String(newState?.inputs.update)),
                 ports: { old: portsIn(oldState), new: portsIn(newState) },
                 initHost: types.includes(foundingType) && typeof input === "string" ? input : undefined,
                 ...(types.includes(stashType) &&

@@ -127,10 +127,8 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     publishCaBundle(onMasterAfter([joined.on(on), ...updated.all, ...dnsAndProxy]));
     const mastersReady = afterAllMasters(run, shared, updated, child);
     const beforeWorkers = [granted, ...balancers.ready, ...dnsAndProxy];
-    const updatedWorkers = updateWorkers(run, changes, workers, initialized, [
-        ...beforeWorkers,
-        ...rollback.afterMasters([mastersReady]),
-    ]);
+    const afterMasters = [...beforeWorkers, ...rollback.afterMasters([mastersReady])];
+    const updatedWorkers = updateWorkers(run, changes, workers, initialized, afterMasters, rollback);
     rollback.start({
         on: on.config.name,
         staged: [...staged.all, ...prepared, ...beforeUpdates],

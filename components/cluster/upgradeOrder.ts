@@ -31,7 +31,8 @@ export function upgradeOrder(plan: ClusterPlan): string {
 /** The same for a rollback. */
 export function rollbackOrder(plan: ClusterPlan): string {
     const rehearsal = "a rehearsal on a copy of the data, which stops the run if something would be lost";
-    const turns = [staging, rehearsal, "a snapshot", "CoreDNS and kube-proxy", workersTurn(plan), mastersTurn(plan)];
+    const workers = workersTurn(plan) && `${workersTurn(plan)}, but first those that are not Ready`;
+    const turns = [staging, rehearsal, "a snapshot", "CoreDNS and kube-proxy", workers, mastersTurn(plan)];
     return `${turns.filter(Boolean).join("; ")}. etcd keeps its data.`;
 }
 

@@ -3,6 +3,7 @@ import type { ClusterPlan } from "../../config/clusterPlan";
 import { rolledOutArguments } from "../../config/kubeletArguments";
 import { planOfNode } from "../../config/planOfNode";
 import type { NodeConfig } from "../../config/schema/cluster";
+import { checkpointDigest } from "../hostFiles/checkpointSettings";
 import { containerdConfiguration } from "../hostFiles/containerdConfiguration";
 import { type DeliveredFile, listFile } from "../hostFiles/delivery";
 import { drainSettings } from "../hostFiles/drainSettings";
@@ -136,7 +137,11 @@ export abstract class ClusterNode extends NodeComponent {
         const { plan, gates, waits } = this.args;
         const inputs = {
             // With these in the command, a plan shows that they change.
-            args: [plan.kubernetesVersion, settingsDigest(plan, this.config, this.role, this.kind.settings)],
+            args: [
+                plan.kubernetesVersion,
+                settingsDigest(plan, this.config, this.role, this.kind.settings),
+                ...checkpointDigest(plan, this.config),
+            ],
             files: this.maintainFiles(),
             reported,
             isProvisional,

@@ -12,6 +12,8 @@ const drainRecord = z.object({
     workloads: z.array(owner.extend({ ready: z.number() })),
     /** The DaemonSets of the pod network that had a ready pod there. */
     agents: z.array(owner.extend({ containerIds: z.string() })),
+    /** Tells the node's step to go back without a drain (hosts/lib/packages/node-upgrade.sh). */
+    keepsPods: z.boolean().optional(),
 });
 
 /** What ran on a node before its drain. */
@@ -115,6 +117,13 @@ export function missingAgents(
 
 export function isReady({ ready, deleted }: WorkloadObject): boolean {
     return ready === "True" && !deleted;
+}
+
+/** Those that are not ready, although no container has failed. That is how a pod without a network looks. */
+export function startingPods(workload: Owner, objects: WorkloadObject[]): WorkloadObject[] {
+    return podsOf(workload, objects).filter(
+        (pod) => !isReady(pod) && ["starting", "ContainerCreating"].includes(causeOf(pod)),
+    );
 }
 
 /** Why a pod is not ready, in one word. */

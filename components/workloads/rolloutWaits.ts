@@ -6,6 +6,7 @@ import type { NodeObject } from "./objects";
 import { type DrainRecord, parseRecord } from "./readiness";
 import type { ReturningWorkers } from "./returningWorkers";
 import type { Standby } from "./standby";
+import { WayBack } from "./wayBack";
 import type { WorkloadWatch } from "./workloadWatch";
 
 /** "drain" is for the nodes with `drained: true`. */
@@ -20,9 +21,13 @@ interface DueRollout {
     isActive: boolean;
     /** Those of `nodes` that get their turn even if no API server answers: they run no pods, or that turn may bring it back. */
     needNoApi: string[];
+    /** Whether they get an older version. */
+    isWayBack?: boolean;
 }
 
 export type DueRollouts = Record<RolloutKind, DueRollout>;
+
+const lastReplica = "it has the last ready replica of a workload, which no other node takes";
 
 /** By node. */
 type Records = Map<string, DrainRecord>;
@@ -40,6 +45,7 @@ interface Turn {
  * out. The program waits, not a resource: so any master will do, and the state does not grow with each node.
  */
 export class RolloutWaits {
+    readonly wayBack: WayBack;
     /** By the step that ends a node's turn. */
     private readonly waits = new Map<unknown, Promise<void>>();
     private readonly groups = new Map<unknown, Resources>();
@@ -59,7 +65,9 @@ export class RolloutWaits {
         readonly standby: Standby,
         private readonly due: Promise<DueRollouts | undefined>,
         private readonly cluster?: pulumi.Resource,
-    ) {}
+    ) {
+        this.wayBack = new WayBack(watch, cluster);
+    }
 
     /** @param register gets `after` for its `dependsOn`, and returns the step that ends the node's turn */
     around<Step extends pulumi.Resource>(
@@ -116,7 +124,7 @@ export class RolloutWaits {
         const answers = Promise.all([this.unfinished[kind], this.watch.nodes(host)]);
         const [unfinished, nodes] =
             (await (rollout.needNoApi.includes(host) ? answers.catch(() => {}) : answers)) ?? [];
-        const turn = unfinished && nodes?.[0] ? await this.takeTurn(nodes[0], rollout.name, unfinished) : undefined;
+        const turn = unfinished && nodes?.[0] ? await this.takeTurn(nodes[0], rollout, unfinished) : undefined;
         if (kind !== "drain") {
             await this.standby.add(host); // the load balancers know of `drained: true` from their configuration
         }
@@ -133,23 +141,33 @@ export class RolloutWaits {
         );
     }
 
-    /** Waits until the node may be drained. */
-    private async takeTurn(node: NodeObject, rollout: string, unfinished: Records): Promise<Turn> {
-        const { watch } = this;
+    /** Waits until the node may be drained. On the way back, it keeps its pods if it may not. */
+    private async takeTurn(node: NodeObject, { name, isWayBack }: DueRollout, unfinished: Records): Promise<Turn> {
+        const { watch, wayBack } = this;
         const { name: host } = node;
         if (!unfinished.has(host)) {
-            await watch.untilReturned(unfinished);
+            await (isWayBack ? wayBack : watch).untilReturned(unfinished);
         }
-        for (;;) {
-            const turn = await this.turns.begin(() => watch.inspect(node, rollout));
+        for (let hasMoved = false; ; hasMoved = true) {
+            // The pods of a node that is not Ready serve nobody.
+            const stuck = isWayBack && node.ready === "True" ? await wayBack.stuckPods() : [];
+            const turn = await this.turns.begin(() => watch.inspect(node, name));
+            const { hasLastReplicas } = turn.footprint;
+            const keepsPods = isWayBack && (stuck.length > 0 || (hasLastReplicas && hasMoved));
+            turn.record.keepsPods = keepsPods || undefined;
             unfinished.delete(host);
             await watch.save(turn);
-            if (!turn.footprint.hasLastReplicas) {
+            if (keepsPods) {
+                const reason = stuck.length > 0 ? `new pods do not start: ${stuck.join("; ")}` : lastReplica;
+                pulumi.log.warn(`${host} goes back without a drain, because ${reason}`, this.cluster);
+            }
+            if (keepsPods || !hasLastReplicas) {
                 // An interrupted move has left this cordon. The step would take it for the user's, and keep it.
                 await (turn.node.ownCordon && watch.uncordon([host]));
                 return turn;
             }
-            await watch.moveLastReplicas(turn).finally(() => watch.uncordon([host]));
+            const moved = isWayBack ? watch.tryToMove(turn, true) : watch.moveLastReplicas(turn);
+            await moved.finally(() => watch.uncordon([host]));
             turn.end();
         }
     }
@@ -162,7 +180,8 @@ export class RolloutWaits {
             const words = `The step of ${host} has failed, so the nodes that wait for it are not drained. Fix that, then run 'pulumi up' again.`;
             return this.turns.fail(host, new pulumi.RunError(words));
         }
-        await (turn && this.watch.afterTurn(host, turn.record, kind === "drain"));
+        const waits = (await this.due)?.[kind].isWayBack ? this.wayBack : this.watch;
+        await (turn && waits.afterTurn(host, turn.record, kind === "drain"));
         await this.standby.remove(host);
         turn?.end();
     }

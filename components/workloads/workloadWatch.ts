@@ -23,6 +23,7 @@ import {
     readyAgents,
     type Shortfall,
     shortfalls,
+    startingPods,
     titleOf,
     workloadsOf,
 } from "./readiness";
@@ -40,7 +41,7 @@ export interface Inspection {
 
 /** Records what runs on a node before its drain, and waits until that runs again. */
 export class WorkloadWatch {
-    private readonly seconds: number;
+    readonly seconds: number;
 
     /** @param cluster gets the messages */
     constructor(
@@ -80,7 +81,7 @@ export class WorkloadWatch {
         });
     }
 
-    save({ node: { name }, record }: Inspection): Promise<void> {
+    save({ node: { name }, record }: { node: { name: string }; record: DrainRecord }): Promise<void> {
         return ask(`The workloads of ${name} cannot be recorded`, () =>
             setRecord(this.master, [name], JSON.stringify(record)),
         );
@@ -91,7 +92,19 @@ export class WorkloadWatch {
      * all are on this node, as after the drain of the only other one, it cordons the node and moves one away.
      * @throws RunError if the run must stop
      */
-    async moveLastReplicas({ node, record }: Inspection, removal?: Removal): Promise<void> {
+    async moveLastReplicas(inspection: Inspection, removal?: Removal): Promise<void> {
+        const missing = await this.tryToMove(inspection, Boolean(removal), removal);
+        if (missing.length > 0) {
+            throw new pulumi.RunError(
+                `${inspection.node.name} is not drained, because it has the last ready replica of a workload: the run has waited ${this.seconds} s in vain for another node to run ${missing.join("; ")}. ` +
+                    "Repair its other pods, add or uncordon a node that they fit on, or raise drain.workloadTimeoutSeconds. " +
+                    "To accept its outage, scale it to one replica. Then run 'pulumi up' again.",
+            );
+        }
+    }
+
+    /** The work of `moveLastReplicas`. The further arguments and the result are those of `waitForPods`. */
+    async tryToMove({ node, record }: Inspection, staysOut: boolean, removal?: Removal): Promise<string[]> {
         const { name } = node;
         const evicted = new Set<string>();
         let isCordoned = Boolean(node.unschedulable);
@@ -115,14 +128,7 @@ export class WorkloadWatch {
         };
         const findLast = async (): Promise<Shortfall[]> =>
             Promise.all(lastReplicas(name, record, await listNamespacesOf(this.master, record.workloads)).map(move));
-        const missing = await this.waitForPods(name, findLast, Boolean(removal), removal);
-        if (missing.length > 0) {
-            throw new pulumi.RunError(
-                `${name} is not drained, because it has the last ready replica of a workload: the run has waited ${this.seconds} s in vain for another node to run ${missing.join("; ")}. ` +
-                    "Repair its other pods, add or uncordon a node that they fit on, or raise drain.workloadTimeoutSeconds. " +
-                    "To accept its outage, scale it to one replica. Then run 'pulumi up' again.",
-            );
-        }
+        return this.waitForPods(name, findLast, staysOut, removal);
     }
 
     /**
@@ -178,8 +184,22 @@ export class WorkloadWatch {
             await this.waitForAgents(node, record);
         }
         await this.waitForWorkloads(node, () => this.shortfallsOf(record), staysCordoned);
-        // A record that stays only makes the same rollout look again.
-        await setRecord(this.master, [node], null).catch(() => {});
+        await this.forget([node]);
+    }
+
+    /** Removes the records of these nodes. One that stays only makes the same rollout look again. */
+    async forget(nodes: string[]): Promise<void> {
+        await setRecord(this.master, nodes, null).catch(() => {});
+    }
+
+    /** Names the pods of CoreDNS that wait for the scheduler, or have a Ready node and do not start there. */
+    async startingDnsPods(): Promise<string[]> {
+        const dns = { kind: "Deployment", namespace: "kube-system", name: "coredns" };
+        const [nodes, objects] = await Promise.all([listNodes(this.master), listNamespacesOf(this.master, [dns])]);
+        const ready = new Set(namesOf(nodes.filter((node) => node.ready === "True")));
+        return startingPods(dns, objects)
+            .filter(({ node }) => !node || ready.has(node))
+            .map(({ name, node }) => `the pod kube-system/${name} on ${node || "no node"}`);
     }
 
     /** For a node that leaves. @throws RunError if the run must stop */
@@ -198,7 +218,7 @@ export class WorkloadWatch {
         }
     }
 
-    private async shortfallsOf(record: DrainRecord): Promise<Shortfall[]> {
+    async shortfallsOf(record: DrainRecord): Promise<Shortfall[]> {
         return shortfalls(record, await listNamespacesOf(this.master, record.workloads));
     }
 
@@ -260,7 +280,8 @@ export class WorkloadWatch {
         return missing;
     }
 
-    private async waitForAgents(node: string, record: DrainRecord): Promise<void> {
+    /** @throws RunError if the run must stop */
+    async waitForAgents(node: string, record: DrainRecord): Promise<void> {
         const readySince = new Map<string, number>();
         const isSteady = (containerIds: string): boolean => {
             const since = readySince.get(containerIds) ?? Date.now();

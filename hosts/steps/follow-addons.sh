@@ -19,7 +19,7 @@ set -euo pipefail
 . /etc/kubeadm-ha/host.conf
 
 readonly configuration=/etc/kubeadm-ha/kubeadm.yaml
-kubeadm=kubeadm
+kubeadm=kubeadm may_stall=no has_stalled=no
 
 # follow NAME KIND: updates the add-on if the cluster has it. Compares first, because kubeadm would restart pods that a
 # user has restarted. If the step is interrupted or fails, an annotation records that the update is due.
@@ -89,8 +89,6 @@ wait_for_coredns() {
   [ -n "$ready" ] || return 0
   note_activity "waits until CoreDNS has finished its rollout"
   ! kube_within 180 --namespace kube-system rollout status deployment/coredns >>"$STEP_LOG" 2>&1 || return 0
-  ! is_rolled_back || die "the older CoreDNS has not finished its rollout" \
-    "'kubectl --namespace kube-system logs --selector k8s-app=kube-dns' says why. If its ConfigMap has a newer option, remove that; then run 'pulumi up' again"
   say "warning: CoreDNS has not finished its rollout; 'kubectl --namespace kube-system describe pods --selector k8s-app=kube-dns' says why"
 }
 
@@ -105,8 +103,9 @@ copy_with_folders 0600 /etc/kubernetes/admin.conf "$admin_kubeconfig"
 wait_for_api_server "$(step_kubeconfig)"
 if is_ca_external; then stand_in_for_super_admin; fi
 if is_rolled_back && ! another_master_is_older; then require_begun_rollback; fi
-if is_rolled_back; then kubeadm=$(new_kubeadm); fi
+if is_rolled_back; then kubeadm=$(new_kubeadm) may_stall=yes; fi
 follow kube-proxy DaemonSet
 follow coredns Deployment
+[ "$has_stalled" = no ] || exit 0 # it has warned
 wait_for_coredns
 say "CoreDNS and kube-proxy are as configured"

@@ -1,6 +1,6 @@
-# maintain [VERSION SETTINGS]: makes this node match the configuration: its Kubernetes version, which an earlier step
+# maintain [VERSION SETTINGS…]: makes this node match the configuration: its Kubernetes version, which an earlier step
 # has staged, its settings, and valid certificates of the current CAs. Changes only what differs. Masters are maintained
-# one after another, then the workers; Pulumi's resource graph sets the order. SETTINGS, a digest, only makes changes
+# one after another, then the workers; Pulumi's resource graph sets the order. SETTINGS are digests, which only make changes
 # visible in the plan.
 # Prints "from=VERSION", the node's version before its last upgrade, and on a master when its first certificate expires.
 # Source: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/,
@@ -55,6 +55,8 @@ finish() {
 }
 
 upgrade() {
+  local may_stay_unready=no
+  if goes_back && ! node_ready; then may_stay_unready=yes; fi
   if ! is_taken_back; then
     if [ "$ROLE" = master ]; then
       refuse_second_manifests
@@ -127,6 +129,7 @@ if [ "${ADOPTED:-no}" != yes ]; then
   if ! keeps_kubelet; then follow_kubelet_settings; fi
   follow_serving_certificate
 fi
+end_checkpoint_change
 restrict_files
 if [ "$ROLE" = master ]; then note_applied_settings; fi
 say "runs Kubernetes $KUBERNETES_VERSION, as configured"

@@ -78,12 +78,26 @@ describe("a rollback, with the engine", function () {
         assert.doesNotMatch(output, /goes on|unhandled|is back on/);
     });
 
+    it("begins with a worker that is not Ready, and changes no other node if that fails", () => {
+        // Source: AnyMaster.list, and the fields of components/workloads/objects.ts
+        cluster.hosts.runWith(`word=$(sed -n 's/^{range .items...}\\([^{]*\\).*/\\1/p')
+            line="\${SSH_CONNECTION% *} $SSH_ORIGINAL_COMMAND"
+            echo "$line" | cut -d' ' -f3- >>"\${0%/*}/commands"
+            case $line in
+                *'get nodes --output'*) printf '%s\\tw1\\tTrue\\n%s\\tw2\\tUnknown\\n' "$word" "$word" ;;
+                *127.0.0.22*'/step maintain'*) exit 1 ;;
+            esac`);
+        const { output, steps } = up("--continue-on-error");
+        cluster.hosts.thaw();
+        assert.deepEqual(steps, [...beginning, "m1 follow-addons", "w2 maintain"], output);
+    });
+
     it("changes no master if the user's command fails after the last worker", () => {
         cluster.hosts.answer("127.0.0.22", "from=1.37.2\n");
         configure("1.36.3", { rollBackFrom: "1.37.2", after: 'test "$NODE" != w2' });
         const { status, output, steps } = up("--continue-on-error");
         assert.notEqual(status, 0);
-        assert.deepEqual(steps, [...beginning, "m1 follow-addons", "w1 maintain", "w2 maintain"], output);
+        assert.deepEqual(steps, [...beginning, "w1 maintain", "w2 maintain"], output);
     });
 
     it("continues, and then plans nothing", () => {

@@ -144,4 +144,21 @@ describe("a change of an add-on, with a real API server and DaemonSet controller
         assert.match(texts, /^\{"better":"yes"\} .*"type":"RollingUpdate"/);
         assert.equal(secrets, "secret/v1\n");
     });
+
+    it("is taken back in a rollback if its pods crash, but not if they only do not start", async () => {
+        const endInRollback = () => run("may_stall=yes; end_addon_change it advice");
+        await begin();
+        await apply("bad");
+        assert.match(await endInRollback(), /its pod crashes on b; the change is taken back/);
+
+        kubelets.isStalled = true;
+        await begin();
+        await apply("older");
+        assert.equal(await endInRollback(), "");
+        assert.match((await objects())[0], /^\{"older":"yes"\} .*"type":"RollingUpdate"/);
+
+        await begin();
+        await apply("oldest");
+        assert.equal(await run("may_stall=yes; is_observed() { false; }; end_addon_change it advice"), "");
+    });
 });

@@ -30,6 +30,11 @@ const withMasterBack = afterSteps(withWorkerBack, back("m1", "maintain"));
 
 const etcdOf = (cluster: Cluster, master: string) => /etcd:([\d.]+)/.exec(cluster.read(`pods/${master}.etcd`))?.[1];
 
+/** Writes a file of test/support/steps/standIns/cluster.sh. */
+function simulate(cluster: Cluster, file: string, content = ""): void {
+    cluster.shell("m1", `cd $SANDBOX/cluster && mkdir -p "$(dirname ${file})" && echo '${content}' >${file}`);
+}
+
 /** Pulumi runs `maintain` on a master that it has not reached only if `stage` asks for that. */
 async function goForward(cluster: Cluster, isReached = true, wasComplete = false): Promise<void> {
     const lastResort = () => cluster.shell("m1", `cat /var/lib/kubeadm-ha/snapshots/before-${versions.new}*.conf`);
@@ -147,10 +152,7 @@ describe("rollback of a finished upgrade", function () {
 
     it("changes no master before kube-proxy", async () => {
         const cluster = await withWorkerBack();
-        cluster.shell(
-            "m1",
-            `echo kube-proxy:v${versions.old} kube-proxy:v${versions.new} >$SANDBOX/cluster/kube-proxy`,
-        );
+        simulate(cluster, "kube-proxy.daemonsets", `kube-proxy:v${versions.new} `);
         await assertStops(cluster, /kube-proxy must not be newer/);
     });
 
@@ -165,5 +167,64 @@ describe("rollback of a finished upgrade", function () {
         await cluster.run(...begin);
         assert.deepEqual(cluster.changes(before), []);
         await goForward(cluster, true, true);
+    });
+});
+
+describe("rollback of a cluster that the newer version has broken", function () {
+    this.timeout(300_000);
+
+    it("takes all masters back while their kubelets crash", async () => {
+        const cluster = await upgraded();
+        for (const master of masters) {
+            simulate(cluster, `crashing/${master}`, versions.new);
+        }
+        simulate(cluster, "kube-proxy.pods", `kube-proxy:v${versions.new} 2027-01-08T12:00:00Z`);
+        await cluster.run(...masters.flatMap((master) => back(master, "prepare", "stage")), ...begin);
+        const said = await cluster.run(
+            ...back("w1", "prepare", "maintain"),
+            ...masters.flatMap((master) => back(master, "maintain")),
+        );
+        assert.doesNotMatch(said, /warning/);
+        assertConsistsOf(cluster, masters, nodes);
+        assertRuns(cluster, "m3", versions.old);
+        assert.ok(!cluster.hadOutage);
+    });
+
+    for (const [component, refusal] of Object.entries({
+        "kube-apiserver": /the master m2 is not Ready/,
+        etcd: /the etcd member of m2 does not answer/,
+    })) {
+        it(`restarts no master while another one has lost its ${component}, too`, async () => {
+            const cluster = await withWorkerBack();
+            simulate(cluster, "crashing/m2", versions.new);
+            cluster.shell("m1", `rm $SANDBOX/cluster/pods/m2.${component}`);
+            assert.match((await cluster.attempt(back("m1", "maintain")[0])).stderr, refusal);
+            assertRuns(cluster, "m1", versions.new);
+        });
+    }
+
+    it("passes Nodes that stay without a network, and a kube-proxy whose rollout has stalled", async () => {
+        const cluster = await begun();
+        simulate(cluster, "kube-proxy.pods", `kube-proxy:v${versions.new} `);
+        for (const node of ["w1", "m1"]) {
+            simulate(cluster, `no-network/${node}`);
+            assert.match(await cluster.run(...back(node, "maintain")), /warning: its Node is still not Ready/);
+            assertRuns(cluster, node, versions.old);
+        }
+    });
+
+    it("keeps the pods that a PodDisruptionBudget does not let go", async () => {
+        const cluster = await begun();
+        simulate(cluster, "budget");
+        assert.match(await cluster.run(...back("w1", "maintain")), /goes on with the pods that remain .*shop\/web/);
+        assertConsistsOf(cluster, masters, nodes);
+        assertRuns(cluster, "w1", versions.old);
+    });
+
+    it("does not drain a node whose pods would not run elsewhere", async () => {
+        const cluster = await begun();
+        simulate(cluster, "workloads/w1", JSON.stringify({ keepsPods: true }));
+        assert.doesNotMatch(await cluster.run(...back("w1", "maintain")), /drains the node/);
+        assertRuns(cluster, "w1", versions.old);
     });
 });

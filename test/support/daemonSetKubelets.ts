@@ -10,6 +10,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 export class DaemonSetKubelets {
     /** The nodes on which a pod has crashed. */
     readonly crashedOn = new Set<string>();
+    /** Whether new pods stay Pending, as without a sandbox. */
+    isStalled = false;
     private readonly off = new Set<string>();
     private readonly crashing = new Set<string>();
     private isStopped = false;
@@ -63,7 +65,7 @@ export class DaemonSetKubelets {
             return;
         } else if (metadata.deletionTimestamp) {
             await this.ask("DELETE", `${path}?gracePeriodSeconds=0`);
-        } else if (status.phase === "Pending") {
+        } else if (status.phase === "Pending" && !this.isStalled) {
             const { data } = await this.ask("GET", "namespaces/net/configmaps/settings");
             if (JSON.stringify([data, spec.containers[0].args]).includes("bad")) {
                 this.crashing.add(path);

@@ -7,18 +7,27 @@ import { recordAnnotation } from "../../components/workloads/objects";
  * Source: https://kubernetes.io/docs/concepts/scheduling-eviction/api-eviction/, and the scheduler's LeastAllocated
  */
 export class DrainedCluster {
-    readonly nodes: { name: string; bootId: string; unschedulable?: string; ownCordon?: string; record?: string }[];
+    readonly nodes: {
+        name: string;
+        bootId: string;
+        ready: string;
+        unschedulable?: string;
+        ownCordon?: string;
+        record?: string;
+    }[];
     readonly replicas: Record<string, number>;
     pods: { name: string; ownerName: string; node?: string; ready?: string }[];
     /** Nodes on which no new pod becomes ready. */
     crashing: string[] = [];
+    /** Whether CoreDNS has a new pod on each of those. */
+    hasNewDnsPods = false;
     /** The workloads that have lost their last ready pod. */
     readonly outages = new Set<string>();
     private created = 0;
 
     /** @param placement for each node, a letter for each of its pods: the name of the Deployment */
     constructor(placement: Record<string, string>) {
-        this.nodes = Object.keys(placement).map((name) => ({ name, bootId: "first" }));
+        this.nodes = Object.keys(placement).map((name) => ({ name, bootId: "first", ready: "True" }));
         this.pods = Object.entries(placement).flatMap(([node, letters]) =>
             [...letters].map((ownerName) => ({ name: `p${this.created++}`, ownerName, node, ready: "True" })),
         );
@@ -31,6 +40,16 @@ export class DrainedCluster {
         const name = /(?:\.name|nodeName)=(\w+)/.exec(what)?.[1];
         if (what.startsWith("nodes")) {
             return structuredClone(this.nodes.filter((node) => !name || node.name === name));
+        }
+        if (what.endsWith("=kube-system")) {
+            const pod = { kind: "Pod", namespace: "kube-system", ownerKind: "Deployment", ownerName: "coredns" };
+            const stuck = this.crashing.map((node) => ({
+                ...pod,
+                name: "coredns-1",
+                node,
+                waiting: "ContainerCreating",
+            }));
+            return this.hasNewDnsPods ? stuck : [];
         }
         const pods = this.pods.map((pod) => ({
             ...pod,

@@ -9,10 +9,11 @@ import { WorkloadWatch } from "../../workloads/workloadWatch";
 import { reachedFoundations } from "../checks/pausedWorkers";
 import { type ChangeRecord, leavingNodes } from "../previousCluster";
 import type { CheckedState, Run } from "../run";
+import { someNames } from "../someNames";
 import { workersOfRun } from "../workersOfRun";
 import { applicationOutages } from "./applicationOutage";
 import { type ChangedHost, changedHosts, fingerprintsIn, hostsThatMustWork } from "./changedHosts";
-import { dueRollouts } from "./dueRollouts";
+import { dueRollouts, needingCheckpoints } from "./dueRollouts";
 import { RunRecord } from "./runRecord";
 
 /** What this run changes on hosts, and what it continues. */
@@ -52,7 +53,7 @@ async function findAndRecord(run: Run, checked: CheckedState): Promise<RecordedC
     const { previous } = checked;
     const { ended, ...last } = previous.changes;
     const hosts = await changedHosts(run, checked);
-    const rollouts = dueRollouts(plan, previous);
+    const rollouts = dueRollouts(plan, previous, hosts);
     const leaving = leavingNodes(plan, previous).map(({ name }) => name);
     // A removal drains after the end is saved. So it counts as unfinished when its nodes are back in the configuration.
     const isBack = [...plan.masters, ...plan.workers].some(({ name }) => last.leaving.includes(name));
@@ -70,6 +71,11 @@ async function findAndRecord(run: Run, checked: CheckedState): Promise<RecordedC
     const serving = (name: string): boolean => previous.joined.has(name) && !workers.takenOut.includes(name);
     for (const warning of applicationOutages(plan, rollouts, serving)) {
         pulumi.log.warn(warning, run.cluster);
+    }
+    const drained = needingCheckpoints(hosts);
+    if (drained.length > 0) {
+        const reason = "the new settings of kubelet's CPU manager or memory manager need that";
+        pulumi.log.info(`This run drains ${someNames(drained)}, because ${reason}`, run.cluster);
     }
     const from = reachedFoundations(previous);
     const prints = Object.fromEntries(
@@ -98,7 +104,7 @@ async function findAndRecord(run: Run, checked: CheckedState): Promise<RecordedC
 /** Uncordons the nodes whose drain an unfinished run has begun, unless this one continues it. */
 export async function uncordonAbandonedDrains(run: Run, { waits, recorded }: Changes): Promise<void> {
     const { previous } = await run.checked;
-    const rollouts = Object.values(dueRollouts(run.plan, previous));
+    const rollouts = Object.values(dueRollouts(run.plan, previous, (await recorded).hosts));
     const isContinued = (node: NodeObject): boolean =>
         rollouts.some((due) => due.nodes.includes(node.name) && parseRecord(node.record, due.name));
     if ((await recorded).isUnfinished && previous.isInitialized && run.work.mayConnect) {

@@ -1,15 +1,18 @@
 import type { ClusterPlan } from "../../../config/clusterPlan";
 import { activeWorkers } from "../../../config/pools";
+import { compare, rollBackFrom } from "../../../config/upgradePolicy";
+import { needsCheckpoints } from "../../hostFiles/maintainCommand";
 import { byName } from "../../nodes/byName";
 import type { DueRollouts } from "../../workloads/rolloutWaits";
 import { isDue } from "../maintenanceProgress";
 import { outdatedNodes, type PreviousCluster } from "../previousCluster";
+import type { ChangedHost } from "./changedHosts";
 import { maintenanceOrder } from "./maintenanceOrder";
 
 type Named = { name: string };
 
 /** Finds the nodes that stay, and that this run drains. */
-export function dueRollouts(plan: ClusterPlan, previous: PreviousCluster): DueRollouts {
+export function dueRollouts(plan: ClusterPlan, previous: PreviousCluster, changed: ChangedHost[] = []): DueRollouts {
     const { reports, changes } = previous;
     const { kubernetesVersion: version, masters, maintenance } = plan;
     const isUnfinished = changes.ended !== changes.attempt;
@@ -43,10 +46,24 @@ export function dueRollouts(plan: ClusterPlan, previous: PreviousCluster): DueRo
     );
     // Its step follows no repair of the masters, so waiting for their answer would stop the run that repairs them.
     const drainedBefore = drained.filter(({ name }) => reports.has(`${name}-drain`));
+    const names = new Set([...outdatedNodes(plan, previous).map(({ name }) => name), ...needingCheckpoints(changed)]);
+    const updated = [...names].map((name) => ({ name }));
+    const isNewer = ({ name }: Named): boolean =>
+        compare(previous.hosts.get(name)?.kubernetesVersion ?? version, version) > 0;
+    // A rollback may have stopped after its last step.
+    const isWayBack = updated.length > 0 ? updated.some(isNewer) : isUnfinished && Boolean(rollBackFrom(plan));
     return {
-        upgrade: rollout(`upgrade ${version}`, outdatedNodes(plan, previous)),
+        upgrade: { ...rollout(`upgrade ${version}`, updated), ...(isWayBack && { isWayBack }) },
         containerd: rollout("containerd", plan.adopted && plan.upgradesContainerd ? adopted : []),
         maintenance: rollout(`maintenance ${maintenance?.generation}`, unpatched, needNoApi),
         drain: rollout("drain", drained, drainedBefore),
     };
+}
+
+/** The names of the nodes that are drained because their kubelets need new checkpoints. */
+export function needingCheckpoints(changed: ChangedHost[]): string[] {
+    return changed
+        .flatMap(({ steps }) => steps)
+        .filter(({ formerUpdate, update }) => needsCheckpoints(formerUpdate, update))
+        .map(({ host }) => host);
 }

@@ -8,6 +8,7 @@ import { AnyMaster } from "../../ssh/anyMaster";
 import { rollbackAttempts, usedSettings } from "../checks/rollback";
 import type { PreviousCluster } from "../previousCluster";
 import type { Run } from "../run";
+import { batchSize } from "../upgradeOrder";
 import { beginsRollback, masterVersions } from "../versionSkew";
 import type { Changes } from "./changes";
 import { requireEngine } from "./removal";
@@ -39,6 +40,10 @@ export class Rollback {
     /** Undefined without the setting, and resolves to that if this run has the usual order. */
     private readonly begun?: Promise<pulumi.Resource | undefined>;
 
+    /** The workers' updates, by their names. */
+    private readonly updates = new Map<string, pulumi.Resource>();
+    private order?: Promise<string[]>;
+
     /** @param initialized stands for a dependency that the program has waited for */
     constructor(
         private readonly run: Run,
@@ -51,7 +56,10 @@ export class Rollback {
         );
         if (rollBackFrom(run.plan)) {
             this.begun = begun;
-            this.beforeMasters.push(run.work.start(begun.then((step) => (step ? this.afterWorkers() : initialized))));
+            const workers = begun.then(async (step) =>
+                step ? this.after((await this.steps).beforeMasters) : initialized,
+            );
+            this.beforeMasters.push(run.work.start(workers));
         }
     }
 
@@ -59,6 +67,38 @@ export class Rollback {
     afterMasters(steps: (pulumi.Resource | Promise<pulumi.Resource>)[]): Step[] {
         const { begun, run } = this;
         return begun ? steps.map((step) => run.work.start(begun.then((instead) => instead ?? step))) : steps;
+    }
+
+    /**
+     * In a rollback, the workers that are not Ready go first, so that the pods of the others have somewhere to go.
+     * @param earlier the updates that this worker follows in the usual order
+     * @param register gets the steps to follow instead
+     */
+    inTurn<Update extends pulumi.Resource>(
+        worker: string,
+        earlier: pulumi.Resource[],
+        register: (earlier: Step[]) => Update,
+    ): Update {
+        const { begun, run, context, initialized } = this;
+        if (!begun) {
+            return register(earlier);
+        }
+        const turn = begun.then((step) =>
+            step === initialized && run.work.mayConnect ? this.turnOf(worker) : initialized,
+        );
+        const update = register([...this.afterMasters(context.gates.behind(earlier)), run.work.start(turn)]);
+        this.updates.set(worker, update);
+        return update;
+    }
+
+    private async turnOf(worker: string): Promise<pulumi.Resource> {
+        this.order ??= this.context.waits.watch.nodes().then((nodes) => {
+            const unready = new Set(nodes.flatMap(({ name, ready }) => (ready === "True" ? [] : name)));
+            return [...this.updates.keys()].sort((one, other) => Number(unready.has(other)) - Number(unready.has(one)));
+        });
+        const order = await this.order;
+        const earlier = this.updates.get(order[order.indexOf(worker) - batchSize(this.run.plan.upgrade, order.length)]);
+        return this.after(earlier ? [earlier] : []);
     }
 
     private async begin(previous: PreviousCluster): Promise<pulumi.Resource | undefined> {
@@ -93,10 +133,10 @@ export class Rollback {
         }
     }
 
-    private async afterWorkers(): Promise<pulumi.Resource> {
-        const { beforeMasters } = await this.steps;
-        const failed = this.run.work.mayConnect ? await this.firstFailed(beforeMasters) : undefined;
-        await this.context.waits.after(beforeMasters);
+    /** Waits for the steps and their nodes' workloads. */
+    private async after(steps: pulumi.Resource[]): Promise<pulumi.Resource> {
+        const failed = this.run.work.mayConnect ? await this.firstFailed(steps) : undefined;
+        await this.context.waits.after(steps);
         return failed ?? this.initialized;
     }
 
@@ -118,14 +158,20 @@ export class Rollback {
     }
 }
 
-/** Says what is left to do, at the end of the run that takes the last master back. */
-export async function adviseAfterRollback({ plan, checked, cluster }: Run): Promise<void> {
+/** Says what is left to do, at the end of the run that takes the last master back. @throws RunError if pods are still stuck */
+export async function adviseAfterRollback(
+    { plan, checked, cluster, work }: Run,
+    { waits, recorded }: Changes,
+): Promise<void> {
     const from = rollBackFrom(plan);
     if (from && masterVersions(plan, (await checked).previous).includes(from)) {
         await pulumi.log.info(
             `The cluster is back on Kubernetes ${plan.kubernetesVersion}. Remove upgrade.rollBackFrom and upgrade.acceptLoss, and run 'pulumi up'.`,
             cluster,
         );
+    }
+    if (work.mayConnect && (await recorded).rollouts?.upgrade.isWayBack) {
+        await waits.wayBack.finish(plan.kubernetesVersion);
     }
 }
 

@@ -12,6 +12,7 @@ import { batchSize } from "../upgradeOrder";
 import { beginsRollback } from "../versionSkew";
 import { hasOtherSettings } from "./changedHosts";
 import type { Changes } from "./changes";
+import type { Rollback } from "./rollback";
 
 /** A worker with a new disk first waits until the master of `forNewDisks` has removed its former Node. */
 export function prepareWorkers(
@@ -31,11 +32,14 @@ export function updateWorkers(
     workers: Worker[],
     initialized: HostStep,
     after: pulumi.Input<pulumi.Resource>[],
+    rollback: Rollback,
 ): Rollout<Worker> {
     const early = run.afterChecks(({ previous }) => workersBeforeMasters(run, changes, previous));
     return inBatches(workers, batchSize(run.plan.upgrade, workers.length), (worker, earlier) => {
         const isProvisional = run.work.start(early.then((names) => names.has(worker.config.name)));
-        return worker.reconcile(initialized, [...after, ...earlier], undefined, isProvisional);
+        return rollback.inTurn(worker.config.name, earlier, (others) =>
+            worker.reconcile(initialized, [...after, ...others], undefined, isProvisional),
+        );
     });
 }
 

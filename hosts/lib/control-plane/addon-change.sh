@@ -38,6 +38,12 @@ end_addon_change() {
   for object in $(recorded_objects daemonset); do hold_rollout "$object"; done
   for object in $(recorded_objects daemonset) $(recorded_objects deployment); do
     roll_out "$object" && continue
+    if is_stalled; then
+      say "warning: the rollback goes on without ${object##*/}: $(explain_verdict "$object")"
+      # shellcheck disable=SC2034  # for the caller
+      has_stalled=yes
+      continue
+    fi
     failure="${object##*/} does not survive the change: $(explain_verdict "$object")"
     break
   done
@@ -150,11 +156,12 @@ restart_daemon_set() {
   local marks pods nodes judged
   marks=$(read_object "$1" "{.metadata.annotations.$held_annotation}{.spec.template.metadata.annotations.$pause_annotation}") || exit 1
   [ -n "$marks" ] || return 0
+  verdict=waits
+  if is_stalled && ! within "$stuck_pod_limit" is_observed "$1"; then return 1; fi # the newer kube-controller-manager may crash
   wait_until 120 "kube-controller-manager has seen the change of ${1##*/}" is_observed "$1"
   pods=$(pods_of "$1") || die "the pods of $1 cannot be read from the API server at $ENDPOINT"
   nodes=$(nodes_to_restart "$pods" "$(recorded pod "$1")" "$2" | without_paused 2)
   judged=$(sed -n 's/^judged //p' <<<"$nodes")
-  verdict=waits
   [ -z "$judged" ] || [ "$(read_object "$1" '{.status.desiredNumberScheduled}')" != 0 ] || return 1
   replace_pods "$1" "$pods" "$judged" "$(sed -n 's/^other //p' <<<"$nodes")"
 }

@@ -96,7 +96,8 @@ present_verdict() {
   verdict_on "$pods" "$2" "$nodes" "$lacking"
 }
 
-# await_pods OBJECT FORMER NODES SECONDS: waits until the new pods have run for that long. Sets `verdict`.
+# await_pods OBJECT FORMER NODES SECONDS: waits until the new pods have run for that long. Sets `verdict`. A rollback sets
+# `may_stall`: pods that neither fail nor start may need the older version on the nodes.
 await_pods() {
   local began=$SECONDS since=$SECONDS last
   verdict=waits
@@ -108,11 +109,14 @@ await_pods() {
       runs*) [ $((SECONDS - since)) -lt "$4" ] || return 0 ;;
       crashes*) return 1 ;;
       stuck*) [ $((SECONDS - began)) -lt "$stuck_pod_limit" ] || return 1 ;;
+      waits*) [ $((SECONDS - began)) -lt "$stuck_pod_limit" ] || ! is_stalled || return 1 ;;
     esac
     [ $((SECONDS - began)) -lt "$pod_limit" ] || return 1
     sleep 1
   done
 }
+
+is_stalled() { [[ ${may_stall:-no} == yes && $verdict == waits* ]]; }
 
 # replace_pods OBJECT FORMER JUDGED OTHERS: replaces the FORMER pods of a DaemonSet. On the JUDGED nodes, it waits for the new ones: for
 # one node first, then for a tenth at a time. Sets `verdict`.

@@ -19,7 +19,7 @@ refuse_while_others_are_ill() {
   hold_restart_lock
   [ "$ETCD" != stacked ] || (refuse_while_other_members_are_dead) || exit 1
   waiting_until "the other masters are Ready" within 120 others_ready || {
-    ill=$(other_masters | sed -n 's/ \(False\|Unknown\)$//p' | paste -sd ' ')
+    ill=$(ill_masters | paste -sd ' ')
     die "the master ${ill:-(unknown)} is not Ready, and this one would be down as well" "$(bring_back "$ill"); $then_repeat"
   }
 }
@@ -32,17 +32,22 @@ refuse_while_other_members_are_dead() {
 
 no_other_member_is_dead() { members_serve "$NODE_NAME"; }
 
-# Prints a line for each other master: "NAME True|False|Unknown".
-other_masters() {
-  local masters
+# Prints the names of the other masters that are not Ready. On the way back, the caller sets `api_server_suffices`: their newer
+# kubelets may crash, while their control planes keep running.
+ill_masters() {
+  local masters name ready address
   masters=$(kube --request-timeout=10s get nodes --selector node-role.kubernetes.io/control-plane --output \
-    jsonpath='{range .items[*]}{.metadata.name} {.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}') || return 1
-  awk -v own="$NODE_NAME" 'NF && $1 != own' <<<"$masters"
+    jsonpath='{range .items[*]}{.metadata.name} {.status.conditions[?(@.type=="Ready")].status} {.status.addresses[?(@.type=="InternalIP")].address}{"\n"}{end}') || return 1
+  while read -r name ready address _; do
+    [[ -n $name && $name != "$NODE_NAME" && $ready != True ]] || continue
+    [[ $address != *:* ]] || address="[$address]"
+    { [ "${api_server_suffices:-no}" = yes ] && answers "https://$address:$(api_server_port)/readyz"; } || echo "$name"
+  done <<<"$masters"
 }
 
 others_ready() {
-  local others
-  others=$(other_masters) && ! grep -v ' True$' <<<"$others" | grep . >/dev/null
+  local ill
+  ill=$(ill_masters) && [ -z "$ill" ]
 }
 
 # Stops the API server gracefully: clients and the Service `kubernetes` move to the other masters while it still

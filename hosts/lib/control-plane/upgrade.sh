@@ -29,19 +29,19 @@ readonly lib_upgrade=1
 . "$STEP_LIB/packages/node-upgrade.sh"
 
 upgrade_master() {
-  local allowed_losses
+  local allowed_losses api_server_suffices=no
+  if goes_back; then api_server_suffices=yes; fi
   # Removes the backup of an interrupted change that was healthy: its manifests are of the previous version.
   if control_plane_healthy; then rm -rf "$kept_manifests"; fi
-  # Otherwise kubeadm refuses to upgrade. After a network failure, a Node becomes Ready with a delay. On the way back, a new
-  # kubelet that does not start is replaced below.
-  if ! goes_back || waiting_until "kubelet is healthy" within 60 steady 5 kubelet_healthy; then wait_until 180 "the Node is Ready" node_ready; fi
+  # Otherwise kubeadm refuses to upgrade. After a network failure, a Node becomes Ready with a delay.
+  if ! goes_back; then wait_until 180 "the Node is Ready" node_ready; fi
   refuse_while_others_are_ill
   if first_of_the_upgrade && [ "$ETCD" = stacked ] && ! goes_back; then keep_snapshot_of_before; fi
   if goes_back; then take_settings_back; fi
   render_upgraded_manifests
   allowed_losses="$(losses_in_stack) $(! goes_back || echo version)"
   inspect_wanted_files
-  drain_unless_kubelet_fails
+  drain_for_version
   refuse_while_others_are_ill # again, because a drain takes minutes
   if [ -e "$rollback_marker" ] && goes_back; then enable_etcd_downgrade; fi
   replace_control_plane_files manifests "Kubernetes $KUBERNETES_VERSION" \
@@ -126,8 +126,10 @@ replace_control_plane() {
 # kubeadm finds the manifests as it would write them, so it restarts nothing. It updates what the cluster stores. Its check
 # CreateJob would fail on a single master, which is cordoned now, if all workers have taints.
 finish_with_kubeadm() {
+  local ignored=CreateJob
+  if goes_back; then ignored+=,ControlPlaneNodesReady; fi
   begin_change kubelet
-  if [ -e "$upgrade_marker.first" ]; then kubeadm_upgrade apply --yes --ignore-preflight-errors CreateJob; else kubeadm_upgrade node; fi
+  if [ -e "$upgrade_marker.first" ]; then kubeadm_upgrade apply --yes --ignore-preflight-errors "$ignored"; else kubeadm_upgrade node; fi
   take_up_kubelet_settings
   wait_until 600 "the control plane of this host is healthy" control_plane_healthy
 }

@@ -44,13 +44,16 @@ refuse_newer_clients() {
   workers=$(while read -r name version; do ! is_way_back "${version#v}" "$KUBERNETES_VERSION" || echo "$name ($version)"; done <<<"$workers" | paste -sd ' ')
   [ -z "$workers" ] || die "kubelet must not be newer than an API server, and these nodes still have a newer one than $KUBERNETES_VERSION: $workers" \
     "run 'pulumi up' without --target. Remove the nodes that the stack file does not have, or give them $KUBERNETES_VERSION by hand"
-  waiting_until "kube-proxy has gone back on all nodes" within_or_log 600 kube_proxy_is_back \
-    || die "kube-proxy must not be newer than an API server, and some of its pods still have version $ROLL_BACK_FROM" \
-      "'kubectl --namespace kube-system get pods --selector k8s-app=kube-proxy --output wide' shows where its rollout has stopped: correct that, then run 'pulumi up' again"
+  within_or_log 60 kube_proxy_is_back daemonsets .spec.template \
+    || die "kube-proxy must not be newer than an API server, and its DaemonSet still has version $ROLL_BACK_FROM" "run 'pulumi up' without --target"
+  # Its rollout may need the older kubelet on the masters.
+  waiting_until "kube-proxy has gone back on all nodes" within_or_log 180 kube_proxy_is_back pods '' \
+    || say "warning: some pods of kube-proxy still have version $ROLL_BACK_FROM; 'kubectl --namespace kube-system get pods --selector k8s-app=kube-proxy --output wide' shows them"
 }
 
+# kube_proxy_is_back RESOURCE PATH-OF-POD: a deleted pod does not count, because it stays while its kubelet does not run.
 kube_proxy_is_back() {
   local images
-  images=$(in_system get pods --selector k8s-app=kube-proxy --output 'jsonpath={.items[*].spec.containers[*].image}') \
-    && [[ "$images " != *":v$ROLL_BACK_FROM "* ]]
+  images=$(in_system get "$1" --selector k8s-app=kube-proxy --output "jsonpath={range .items[*]}{$2.spec.containers[*].image} {.metadata.deletionTimestamp}{\"\\n\"}{end}") \
+    && [[ $images$'\n' != *":v$ROLL_BACK_FROM "$'\n'* ]]
 }

@@ -49,12 +49,19 @@ openness() {
   if [ "$unschedulable" = true ]; then echo cordoned; else echo open; fi
 }
 
+# Prints what the program has saved for this node's turn (components/workloads/rolloutWaits.ts); nothing outside of one.
+drain_record() {
+  kube --request-timeout=30s get node "$NODE_NAME" --output 'jsonpath={.metadata.annotations.kubeadm-ha/workloads}' 2>>"$STEP_LOG" \
+    || die "node $NODE_NAME cannot be read from the API server at $ENDPOINT"
+}
+
 # reopen BEFORE: uncordons the node after an upgrade, unless it was cordoned before or the configuration drains it.
 reopen() {
   [ "$1" = cordoned ] || [ -e "$drained_marker" ] || run kube --request-timeout=30s uncordon "$NODE_NAME" || die "the node could not be uncordoned"
 }
 
-# Evicts the pods, which PodDisruptionBudgets can delay. After the time limit, the configuration decides.
+# drain_node [or-keep]: evicts the pods, which PodDisruptionBudgets can delay. After the time limit, the configuration decides.
+# With "or-keep", the remaining pods stay instead.
 drain_node() {
   local node pods began=$SECONDS
   node=$(kube --request-timeout=30s get node "$NODE_NAME" --ignore-not-found --output name 2>>"$STEP_LOG") \
@@ -64,7 +71,10 @@ drain_node() {
   run kube --request-timeout=30s cordon "$NODE_NAME" || die "node $NODE_NAME could not be cordoned"
   pods=$(evictable_pods 2>>"$STEP_LOG") || die "the pods of $NODE_NAME cannot be read from the API server at $ENDPOINT"
   ! drain "$pods" || return 0
-  if [ "$DRAIN_ON_TIMEOUT" = delete ]; then
+  if [ "${1:-}" = or-keep ]; then
+    say "warning: goes on with the pods that remain after $((SECONDS - began)) s: $(remaining_pods "$pods")"
+    return 0
+  elif [ "$DRAIN_ON_TIMEOUT" = delete ]; then
     say "deletes the pods that remain after $((SECONDS - began)) s: $(remaining_pods "$pods")"
     ! drain "$pods" --force --disable-eviction || return 0
     # With this option, kubectl on a worker fails as soon as the first pod is gone.

@@ -12,39 +12,66 @@ readonly lib_kubelet=1
 . "$STEP_LIB/node/endpoint.sh"
 . "$STEP_LIB/node/kubectl.sh"
 . "$STEP_LIB/node/kubelet-arguments.sh"
+. "$STEP_LIB/node/kubelet-checkpoints.sh"
 . "$STEP_LIB/node/node.sh"
 
-readonly kubelet_settings=/var/lib/kubelet/config.yaml
 readonly kubelet_certificate=/var/lib/kubelet/pki/kubelet-client-current.pem
 readonly kept_kubelet=$before_change/kubelet
 backups["kubelet"]="$kept_kubelet.yaml $kept_kubelet.env $kept_kubelet.former"
 
 # Applies the cluster's kubelet settings and the patches for this host, as kubeadm merges them, and changed arguments.
 follow_kubelet_settings() {
+  local stale
   begin_change kubelet
+  write_kubelet_files
+  stale=$(stale_checkpoints | paste -sd ' ')
+  if [ -n "$stale" ]; then
+    put_back_kubelet_files # kubelet may restart during the drain
+    idly drain_for_checkpoints "$stale" || {
+      end_change kubelet
+      end_checkpoint_change
+      exit 1
+    }
+    write_kubelet_files
+  fi
+  take_up_kubelet_settings
+}
+
+write_kubelet_files() {
   write_kubelet_settings kubeadm
   if kubelet_arguments_differ; then write_kubelet_arguments; fi
-  take_up_kubelet_settings
 }
 
 # write_kubelet_settings KUBEADM
 write_kubelet_settings() {
   announce_revert "$kubelet_settings"
+  begin_checkpoint_change
   run "$1" upgrade node phase kubelet-config --config /run/kubeadm-ha/upgrade.yaml || die "kubeadm could not write kubelet's settings"
   rm -rf /etc/kubernetes/tmp/kubeadm-kubelet-config*
 }
 
 # Restarts kubelet if its settings or its arguments have changed.
 take_up_kubelet_settings() {
-  if ! cmp -s "$kubelet_settings" "$kept_kubelet.yaml" || { [ -e "$kept_kubelet.env" ] && ! cmp -s "$kubelet_arguments" "$kept_kubelet.env"; }; then
+  if ! cmp -s "$kubelet_settings" "$kept_kubelet.yaml" || { [ -e "$kept_kubelet.env" ] && ! cmp -s "$kubelet_arguments" "$kept_kubelet.env"; } \
+    || [ -n "$(stale_checkpoints)" ]; then
     say "kubelet gets new settings"
     try_kubelet_settings
-    wait_until 120 "the Node is Ready" node_ready
+    wait_for_node 120
   fi
   end_change kubelet
 }
 
+# wait_for_node SECONDS: the caller sets `may_stay_unready` on the way back, if what the Node lacks may come with a later node.
+wait_for_node() {
+  if [ "${may_stay_unready:-no}" = no ]; then
+    wait_until "$1" "the Node is Ready" node_ready
+  elif ! waiting_until "the Node is Ready" within 60 node_ready; then
+    say "warning: its Node is still not Ready"
+  fi
+}
+
 try_kubelet_settings() {
+  delete_stale_checkpoints
   run systemctl restart kubelet || true
   verify_kubelet || refuse_kubelet
 }
@@ -58,11 +85,13 @@ save_kubelet() {
   keep_copy "$kubelet_settings" "$kept_kubelet.yaml"
 }
 
-restore_kubelet() {
+restore_kubelet() { put_back_kubelet_files && delete_stale_checkpoints && restart_failed_service kubelet; }
+
+put_back_kubelet_files() {
   if [ -e "$kept_kubelet.former" ]; then
     keep_copy "$kept_kubelet.env" "$kubelet_arguments" && keep_copy "$kept_kubelet.former" "$former_arguments" || return 1
   fi
-  keep_copy "$kept_kubelet.yaml" "$kubelet_settings" && restart_failed_service kubelet
+  keep_copy "$kept_kubelet.yaml" "$kubelet_settings"
 }
 
 verify_kubelet() { waiting_until "kubelet is healthy" within 90 steady 5 kubelet_healthy; }
@@ -71,6 +100,7 @@ mend_kubelet() { roll_back kubelet || true; } # the step may still repair it, fo
 refuse_kubelet() {
   run journalctl --unit kubelet --lines 4 --output cat || true
   roll_back kubelet || die "kubelet runs neither with the configured settings nor with the previous ones" "$(see_journal kubelet)"
+  end_checkpoint_change
   die "kubelet does not run with the configured settings; the previous ones are restored" \
     "correct the setting that the lines above report (in kubeletConfiguration or kubeletExtraArgs of the cluster or the pool, or in a patch), then run 'pulumi up' again"
 }

@@ -16,6 +16,7 @@ readonly lib_node_upgrade=1
 . "$STEP_LIB/node/kubectl.sh"
 . "$STEP_LIB/node/kubelet-arguments.sh"
 . "$STEP_LIB/node/kubelet-service.sh"
+. "$STEP_LIB/node/kubelet.sh"
 . "$STEP_LIB/node/node.sh"
 . "$STEP_LIB/packages/containerd-upgrade.sh"
 . "$STEP_LIB/packages/manager.sh"
@@ -186,19 +187,37 @@ end_upgrade() {
 }
 
 upgrade_worker() {
+  local former=/run/kubeadm-ha/former-kubelet.yaml
+  mirror_file "$kubelet_settings" "$former"
   kubeadm_upgrade node
-  drain_unless_kubelet_fails
+  if [[ -e $former && -n $(stale_checkpoints) ]]; then
+    keep_copy "$former" "$kubelet_settings" # kubelet may restart during the drain, or after its failure
+    drain_for_version
+    write_kubelet_settings "$(new_kubeadm)"
+  else
+    drain_for_version
+  fi
   replace_kubelet true
   wait_for_upgraded_node
 }
 
-# Only a kubelet can end pods, so a drain would wait in vain for the one that the way back is to replace.
-drain_unless_kubelet_fails() {
-  if goes_back && ! waiting_until "kubelet is healthy" within 60 steady 5 kubelet_healthy; then
-    say "is not drained, because its kubelet does not run"
-  else
+# The newer version may have broken what a drain needs, so the way back does without. The pods that stay keep running.
+drain_for_version() {
+  if ! goes_back; then
     drain_node
+  elif ! waiting_until "kubelet is healthy" within 60 steady 5 kubelet_healthy; then
+    say "is not drained, because its kubelet does not run" # only kubelet can end pods
+  elif keeps_pods; then
+    say "is not drained, because its pods would not run elsewhere"
+  else
+    drain_node or-keep
   fi
+}
+
+keeps_pods() {
+  local record
+  record=$(drain_record) || exit 1
+  [[ $record == *'"keepsPods":true'* ]]
 }
 
 # Each attempt of kubeadm to upgrade a master leaves the previous manifests.
@@ -211,6 +230,7 @@ new_kubeadm() { PATH=$staged/bin:/usr/local/bin/.new:$PATH type -P kubeadm; }
 kubeadm_upgrade() {
   remove_kubeadm_backups
   keep_files
+  begin_checkpoint_change
   say "runs kubeadm upgrade $1"
   run "$(new_kubeadm)" upgrade "$1" --config /run/kubeadm-ha/upgrade.yaml "${@:2}" || die "kubeadm upgrade $1 ended with status $?" \
     "fix the problem that the lines above show, then run 'pulumi up' again: it upgrades this node before any other. To go back, see docs/recovery.md, If an upgrade stops"
@@ -228,14 +248,17 @@ replace_kubelet() {
   configure_containerd
   run systemctl stop kubelet # a package may have started it
   drop_former_argument
+  delete_stale_checkpoints
   "$@"
   run systemctl start kubelet || die "kubelet $KUBERNETES_VERSION does not start" "$(see_journal kubelet)"
   wait_until 120 "kubelet is healthy" kubelet_healthy
 }
 
-wait_for_upgraded_node() { wait_until 180 "the Node is Ready with v$KUBERNETES_VERSION" node_is_upgraded; }
+wait_for_upgraded_node() {
+  wait_until 180 "the Node has v$KUBERNETES_VERSION" node_is_upgraded
+  wait_for_node 180
+}
 
 node_is_upgraded() {
-  [ "$(kube --request-timeout=5s get node "$NODE_NAME" --output \
-    'jsonpath={.status.nodeInfo.kubeletVersion} {.status.conditions[?(@.type=="Ready")].status}' 2>>"$STEP_LOG")" = "v$KUBERNETES_VERSION True" ]
+  [ "$(kube --request-timeout=5s get node "$NODE_NAME" --output 'jsonpath={.status.nodeInfo.kubeletVersion}' 2>>"$STEP_LOG")" = "v$KUBERNETES_VERSION" ]
 }

@@ -13,6 +13,8 @@ describe("a rollout", () => {
     let done: string[];
     /** For each step, the nodes whose steps were running when it began, with its own. */
     let together: string[];
+    /** The nodes that were not drained in their turn. */
+    let kept: string[];
 
     beforeEach(() => {
         let now = 0;
@@ -29,13 +31,21 @@ describe("a rollout", () => {
     afterEach(() => mock.restoreAll());
 
     function start(placement: Record<string, string>): void {
-        [cluster, done, together] = [new DrainedCluster(placement), [], []];
+        [cluster, done, together, kept] = [new DrainedCluster(placement), [], [], []];
     }
 
     /** One run over the workers. @param ticksOf how long a node's step takes before its drain, and after it */
     async function up(
         size: number,
-        { kind = "upgrade", failing = "", needNoApi = [], ticksOf = (_) => 20, only = /^w/ } = {},
+        {
+            kind = "upgrade",
+            failing = "",
+            needNoApi = [],
+            ticksOf = (_) => 20,
+            only = /^w/,
+            isWayBack = false,
+            mends = true,
+        } = {},
     ) {
         const names = cluster.nodes.map(({ name }) => name).filter((name) => only.test(name));
         const running = new Set<string>();
@@ -51,14 +61,16 @@ describe("a rollout", () => {
             }
             together.push([...running.add(name)].join());
             await ticks(ticksOf(name));
-            const uncordon = cluster.drain(name);
+            const { record } = cluster.nodes.find((node) => node.name === name);
+            const uncordon = record?.includes('"keepsPods":true') ? () => kept.push(name) : cluster.drain(name);
+            cluster.crashing = cluster.crashing.filter((node) => !(isWayBack && mends && node === name));
             await ticks(ticksOf(name));
             running.delete(name);
             await (kind === "drain" || name === failing || uncordon());
             return name !== failing && done.push(name);
         };
         const nodes = names.filter((name) => !done.includes(name));
-        const due = Promise.resolve({ [kind]: { name: kind, nodes, isActive: true, needNoApi } });
+        const due = Promise.resolve({ [kind]: { name: kind, nodes, isActive: true, needNoApi, isWayBack } });
         const idle = { beforeDrain() {}, add() {}, remove() {}, has() {} };
         const watch = new WorkloadWatch(cluster, { onWorkloadTimeout: "warn" });
         const waits = new RolloutWaits(work, watch, idle, idle, due);
@@ -68,6 +80,7 @@ describe("a rollout", () => {
         );
         await work.mayFollow(steps.all);
         await waits.finished();
+        await (isWayBack && waits.wayBack.finish("1.36.3"));
     }
 
     async function ticks(count: number): Promise<void> {
@@ -149,6 +162,57 @@ describe("a rollout", () => {
         cluster.list = () => Promise.reject(new Error("down"));
         await assert.rejects(up(1, { needNoApi: ["w1"] }), /Nodes cannot be listed/);
         assert.deepEqual(done, ["w1"]);
+    });
+
+    describe("to an older version", () => {
+        const isWayBack = true;
+        const result = () => ({ done, kept, outages: [...cluster.outages], cordoned: cordoned() });
+        const asWanted = (kept: string[]) => ({ done: ["w1", "w2", "w3"], kept, outages: [], cordoned: [] });
+
+        it("drains each node of a cluster that works", async () => {
+            start({ w1: "aa", w2: "b", w3: "b" });
+            await up(1, { isWayBack });
+            assert.deepEqual(result(), asWanted([]));
+        });
+
+        it("drains no node while the pods of an earlier one do not start", async () => {
+            start({ w1: "a", w2: "ab", w3: "acd" });
+            cluster.crashing = ["w1", "w2"];
+            await up(1, { isWayBack });
+            assert.deepEqual([done.length, kept], [3, ["w2"]]);
+            assert.ok(!cluster.outages.has("a") && !cluster.outages.has("b"));
+        });
+
+        it("drains no node while CoreDNS shows that new pods do not start", async () => {
+            start({ w1: "a", w2: "b", w3: "c" });
+            [cluster.crashing, cluster.hasNewDnsPods] = [["w1", "w2", "w3"], true];
+            await up(1, { isWayBack });
+            assert.deepEqual(result(), asWanted(["w1", "w2", "w3"]));
+        });
+
+        it("drains no node while no scheduler runs", async () => {
+            start({ w1: "a", w2: "b", w3: "c" });
+            [cluster.crashing, cluster.hasNewDnsPods] = [[""], true];
+            await assert.rejects(up(1, { isWayBack }), /coredns-1 on no node/);
+            assert.deepEqual(result(), asWanted(["w1", "w2", "w3"]));
+        });
+
+        it("keeps the last ready replica running, if no other node takes it", async () => {
+            start({ w1: "a", w2: "a", w3: "" });
+            [cluster.crashing, cluster.pods[1].ready] = [["w2"], ""];
+            await up(1, { isWayBack });
+            assert.deepEqual(result(), asWanted(["w1"]));
+        });
+
+        it("fails after the last node if that has not helped, also in the next run", async () => {
+            start({ w1: "a", w2: "a", w3: "" });
+            cluster.crashing = ["w1", "w2", "w3"];
+            const message = /All nodes are back on Kubernetes 1\.36\.3, but .* Deployment shop\/a \(1 of 2 ready/;
+            for (const _ of [1, 2]) {
+                await assert.rejects(up(1, { isWayBack, mends: false }), message);
+            }
+            assert.deepEqual(result(), asWanted(["w2", "w3"]));
+        });
     });
 
     it("ends without an outage, whatever the placement, the size of a batch and the speed of the steps", () => {

@@ -8,13 +8,20 @@
 #   cordons/HOST
 #   version               the version in the ConfigMap kubeadm-config
 #   resolv-conf           resolvConf in the ConfigMap kubelet-config, without its first slash
+#   kubelet-config        further lines of that ConfigMap
+#   checkpoints.HOST      the folder in which its kubelet keeps checkpoints, if a test needs them
+#   refused.HOST          its kubelet has ended at its start
 #   services/HOST.NAME    a running service, with its process id
 #   enabled/HOST.NAME
 #   registered/HOST       its kubelet has created the Node since it started
 #   pods/HOST.COMPONENT   a running static pod: its id, then the manifest that it was started with
 #   containers/HOST.NAME  a container that a step has started without kubelet
 #   database.HOST         "SIZE IN-USE WITHOUT-HISTORY" of its member, in bytes
-#   kube-proxy            the images of its pods, if a test gives it some
+#   kube-proxy.RESOURCE   for pods and daemonsets, the lines "IMAGE TIME-OF-DELETION", if a test gives it some
+#   crashing/HOST         the version of kubelet that ends at once there
+#   no-network/HOST       its Node does not become Ready
+#   workloads/HOST        the annotation kubeadm-ha/workloads
+#   budget                a PodDisruptionBudget allows no eviction
 #   etcd-3.7              all members have run that version, so no older one starts
 #   downgrade             etcd's downgrade is enabled
 #   alarm                 etcd has raised NOSPACE
@@ -81,7 +88,10 @@ describe_container() {
 is_active() { [ -e "$cluster/services/$1.$2" ]; }
 
 # Without its settings, kubelet ends at once, and systemd starts it again and again.
-kubelet_runs() { is_active "$1" kubelet && [ -e "$SANDBOX/$1/var/lib/kubelet/config.yaml" ]; }
+kubelet_runs() {
+  is_active "$1" kubelet && [ -e "$SANDBOX/$1/var/lib/kubelet/config.yaml" ] && [ ! -e "$cluster/refused.$1" ] \
+    && ! { [ -e "$cluster/crashing/$1" ] && grep -qF "$(<"$cluster/crashing/$1")" "$SANDBOX/$1/usr/local/bin/kubelet"; }
+}
 
 # A member ends if it is removed, or if its data is not that of its membership. Sets `standing`.
 member_runs() {

@@ -147,6 +147,6 @@ case $* in
   'certs renew all '*) write_certificates ;;
   'init phase upload-config all '* | 'upgrade apply '*) need_writes && echo "$version" >"$cluster/version" ;;
   'init phase upload-config kubelet '*) need_writes && rm -f "$cluster/resolv-conf" ;;
-  'upgrade node '*) need_api && answer kubelet-settings >"$kubelet/config.yaml" ;;
+  'upgrade node '*) need_api && { answer kubelet-settings && if [ -e "$cluster/kubelet-config" ]; then cat "$cluster/kubelet-config"; fi; } >"$kubelet/config.yaml" ;;
   *) unknown ;;
 esac

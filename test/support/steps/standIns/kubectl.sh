@@ -45,7 +45,7 @@ node_field() {
     .spec.podCIDR) answer node-network ;;
     .spec.unschedulable) if [ -e "$cluster/cordons/$name" ]; then answer node-cordoned; else answer node-open; fi ;;
     # "Unknown" cannot be recorded in a healthy cluster.
-    .status.conditions*Ready*) if kubelet_runs "$name"; then answer node-ready; else echo Unknown; fi ;;
+    .status.conditions*Ready*) if ! kubelet_runs "$name"; then echo Unknown; elif [ -e "$cluster/no-network/$name" ]; then echo False; else answer node-ready; fi ;;
     *) unknown ;;
   esac
 }
@@ -53,6 +53,10 @@ node_field() {
 print_node() {
   local line=${output#jsonpath=}
   if [[ $output != jsonpath=* ]]; then answer node-name && return; fi
+  if [ "$line" = '{.metadata.annotations.kubeadm-ha/workloads}' ]; then
+    [ ! -e "$cluster/workloads/$name" ] || cat "$cluster/workloads/$name"
+    return
+  fi
   while [[ $line =~ \{([^}]*)\} ]]; do line=${line/"${BASH_REMATCH[0]}"/$(node_field "${BASH_REMATCH[1]}")}; done
   echo "$line"
 }
@@ -92,11 +96,15 @@ case "${words[*]}" in
   'get --raw /readyz') reply api-ready ;;
   'get node '*) find_node "${words[2]}" && print_node ;;
   'get nodes') print_nodes ;;
-  'cordon '* | 'drain '*) find_node "${words[1]}" && : >"$cluster/cordons/$name" ;;
+  'cordon '*) find_node "${words[1]}" && : >"$cluster/cordons/$name" ;;
+  'drain '*) find_node "${words[1]}" && : >"$cluster/cordons/$name" && [ ! -e "$cluster/budget" ] ;;
   'uncordon '*) find_node "${words[1]}" && rm -f "$cluster/cordons/$name" ;;
   'delete node '*) delete_node "${words[2]}" ;;
   'delete node/'*) for node in "${words[@]:1}"; do delete_node "${node#*/}"; done ;;
-  'get pods') if [ "$selector" != k8s-app=kube-proxy ]; then print_etcd_pods; elif [ -e "$cluster/kube-proxy" ]; then cat "$cluster/kube-proxy"; fi ;;
+  'get pods' | 'get daemonsets')
+    if [ "$selector" != k8s-app=kube-proxy ]; then print_etcd_pods; elif [ -e "$cluster/kube-proxy.${words[1]}" ]; then cat "$cluster/kube-proxy.${words[1]}"; fi
+    ;;
+  'get pods --all-namespaces '*) [ ! -e "$cluster/budget" ] || echo 'uid|ReplicaSet|shop/web|' ;;
   'exec etcd-'*)
     HOST=${words[1]#etcd-}
     kubelet_runs "$HOST" || reply no-container
@@ -115,6 +123,6 @@ case "${words[*]}" in
   'get namespace kube-system') reply no-annotation ;;
   # Objects that are not simulated.
   'get --raw /metrics' | 'get persistentvolumes' | 'get configmap/cluster-info' | 'get clusterroles.'*) ;;
-  'get pods --all-namespaces '* | 'patch deployment coredns '* | 'delete secret '*) ;;
+  'patch deployment coredns '* | 'delete secret '*) ;;
   *) unknown ;;
 esac

@@ -3,7 +3,27 @@
 # Steps restart kubelet while kubeadm runs. One waits for the other, so that the result does not depend on chance.
 take_turn() { exec 8<"$cluster" && flock 8; }
 
-start_service() { is_active "$HOST" "$1" || echo $$ >"$cluster/services/$HOST.$1"; }
+start_service() {
+  ! is_active "$HOST" "$1" || return 0
+  echo $$ >"$cluster/services/$HOST.$1"
+  [[ $1 == kubelet && -e $cluster/checkpoints.$HOST ]] || return 0
+  if start_managers; then rm -f "$cluster/refused.$HOST"; else : >"$cluster/refused.$HOST"; fi
+}
+
+# A static CPU manager needs a reservation. Each checkpoint must have the configured policy, and a static one its reservations.
+# Source: Kubernetes 1.37, pkg/kubelet/cm/{cpumanager,memorymanager} (NewManager, restoreState, validateState)
+start_managers() {
+  local settings=$HOST_ROOT/var/lib/kubelet/config.yaml cpu=none memory=None
+  if grep -qx 'cpuManagerPolicy: static' "$settings"; then cpu="static $(grep -E '^reservedSystemCPUs|strict-cpu' "$settings")" || return 1; fi
+  if grep -qx 'memoryManagerPolicy: Static' "$settings"; then memory="Static $(grep '^    memory:' "$settings")"; fi
+  restore_state cpu "$cpu" && restore_state memory "$memory"
+}
+
+restore_state() {
+  local file
+  file=$(<"$cluster/checkpoints.$HOST")/$1_manager_state
+  if [ -e "$file" ]; then [ "$(<"$file")" = "$2" ]; else echo "$2" >"$file"; fi
+}
 
 stop_service() {
   is_active "$HOST" "$1" || return 0
