@@ -111,12 +111,14 @@ const withoutServers = [
     },
 ];
 
-/** The older version serves the last two, but has their features switched off. */
+/** The older version serves all but the first, but has their features switched off. */
 const ofUser = [
     "clustertrustbundles.certificates.k8s.io/of-user",
     "deployments.apps/default/web:spec.template.spec.volumes.emptyDir.mode",
     "deployments.apps/default/web:spec.template.spec.volumes.projected.sources.clusterTrustBundle",
     "horizontalpodautoscalers.autoscaling/default/to-zero",
+    "jobs.batch/default/gated:spec.template.spec.volumes.emptyDir.mode",
+    "pods/default/gated:spec.volumes.emptyDir.mode",
 ];
 const pki = "/etc/kubernetes/pki/etcd";
 const inMember = `crictl exec etcd etcdctl --cacert ${pki}/ca.crt --cert ${pki}/peer.crt --key ${pki}/peer.key`;
@@ -175,7 +177,7 @@ describe("step rehearse-rollback", function () {
     it("only counts accepted losses, and what Kubernetes has written", async () => {
         const { status, stdout, stderr } = await rehearse(ofUser);
         assert.deepEqual([status, stdout], [0, ""], stderr);
-        assert.match(stderr, /has compared \d+ objects .*: 4 in upgrade.acceptLoss, and [1-9]\d* that are status/);
+        assert.match(stderr, /has compared \d+ objects .*: 6 in upgrade.acceptLoss, and [1-9]\d* that are status/);
         const stored = `grep -rlE '${password}|${btoa(password)}' /var/log /run/kubeadm-ha /var/lib/kubeadm-ha || true`;
         assert.equal(await master.shell(stored), "");
     });
@@ -322,7 +324,27 @@ describe("step rehearse-rollback", function () {
             `${kubectl} create --validate=false --filename -`,
             JSON.stringify({ apiVersion: "apps/v1", kind: "StatefulSet", ...plain }),
         );
+        await writeJobsAndPods(apply);
         await apply(withoutServers);
+    }
+
+    /** Only those named "gated" are losses. */
+    async function writeJobsAndPods(apply: (items: object[]) => Promise<string>): Promise<void> {
+        const volumes = [{ name: "a", emptyDir: { mode: 448 } }];
+        const spec = { restartPolicy: "Never", containers: [{ name: "it", image: "none" }], volumes };
+        await apply(
+            ["gated", "ended"].flatMap((name) => [
+                { apiVersion: "v1", kind: "Pod", metadata: { name }, spec },
+                { apiVersion: "batch/v1", kind: "Job", metadata: { name }, spec: { template: { spec } } },
+            ]),
+        );
+        const time = "2027-01-01T00:00:00Z";
+        const conditions = ["FailureTarget", "Failed"].map((type) => ({ type, status: "True" }));
+        await master.shell(`
+            ${kubectl} patch pod ended --subresource status --patch '{"status": {"phase": "Succeeded"}}'
+            ${kubectl} patch job ended --subresource status --patch '${JSON.stringify({ status: { startTime: time, conditions } })}'
+            ${kubectl} run debugged --image none
+            ${kubectl} debug debugged --image none --profile general`);
     }
 
     /** Containers, files, the revision of the master's etcd, and the calls of webhooks. */

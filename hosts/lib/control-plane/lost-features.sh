@@ -7,8 +7,7 @@
 readonly lib_lost_features=1
 . "$STEP_LIB/control-plane/lost-objects.sh"
 
-# A Job cannot be created again with its selector, and ends anyway.
-is_workload() { [[ $1 == @(@(daemonsets|deployments|replicasets|statefulsets).apps|cronjobs.batch|horizontalpodautoscalers.autoscaling) ]]; }
+is_workload() { [[ $1 == @(pods|@(daemonsets|deployments|replicasets|statefulsets).apps|?(cron)jobs.batch|horizontalpodautoscalers.autoscaling) ]]; }
 
 # lost_features FILE PATH: prints lines like those of lost_between, for a sorted file of describe_objects.
 lost_features() {
@@ -21,12 +20,18 @@ lost_features() {
 }
 
 # describe_created LINE PATH: creates a copy of that object with dryRun, and prints its line. Prints nothing if it is invalid.
+# A Job's copy can keep its selector only as a manual one.
 describe_created() {
   local name=${1##*$'\t'} namespace collection copy answer code defaults=''
   namespace=${name#*/}
   collection=${2%/*}/namespaces/${namespace%/*}/${2##*/}
   copy=$(ask_temporary_api "$collection/${name##*/}?pretty=true" --fail 2>>"$STEP_LOG" \
-    | sed '/^  "metadata": {$/,/^  },$/c "metadata": {"name": "kubeadm-ha-rehearsal"},') || return 1
+    | sed -e '/^  "metadata": {$/,/^  },$/c "metadata": {"name": "kubeadm-ha-rehearsal"},' -e 's/^\(    "manualSelector": \)false/\1true/') || return 1
+  # A pod or Job that has ended needs no feature. No pod can be created with the containers of `kubectl debug`.
+  if [[ $copy =~ $'\n'\ {4}\"(phase\":\ \"(Succeeded|Failed)|ephemeralContainers)\" || ($name == jobs.* && $copy =~ $'\n'\ {8}\"type\":\ \"(Complete|Failed)\") ]]; then
+    printf '%s\n' "$1"
+    return
+  fi
   answer=$(printf %s "$copy" | ask_temporary_api "$collection?dryRun=All&pretty=true" --header 'Content-Type: application/json' \
     --data-binary @- --write-out '\n%{http_code}' 2>>"$STEP_LOG") || return 1
   code=${answer##*$'\n'}
