@@ -107,6 +107,8 @@ export const scenarios: Record<string, string> = {
         "A component without optional settings gets encryption and an audit log. Snapshots of a member that is cut off, and after a CA rotation",
     realAddons: "metrics-server, cert-manager and Prometheus, as the docs describe them",
     hosts: "Hosts with different networks, shells and SSH settings, a proxy, and Debian 13. A worker with remains of k3s and an expired certificate joins, and is upgraded and repaired",
+    usedHosts:
+        "A former keepalived and a former pod network are refused before anything is installed. A master with Debian's containerd configuration runs pods",
     virtualMachine:
         "A worker with its own kernel, cgroup v2, AppArmor and swap: join, reboot, power cut, leave. A lab host inside it",
     policyAgent: "NetworkPolicies with flannel on such a worker, beside a master whose kernel cannot enforce them",
