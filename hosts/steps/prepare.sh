@@ -74,6 +74,7 @@ wipe() {
   command -v tar >/dev/null || die "this host lacks tar, which keeps the files of other programs during a reset" "install it, then run 'pulumi up' again"
   say "removes what an earlier cluster left (reset: true)$([ ! -e "$member_manifest" ] || echo ", including its etcd data")"
   if [ "$ROLE" = etcd ] && [ "$(host_owner)" = ours ]; then touch "$removed_member_marker" && sync --data "$removed_member_marker"; fi
+  give_up_former_networks
   clear_node
   drop_cluster_id
   decide # the files of other programs are back

@@ -56,7 +56,8 @@ describe("a host with what a former cluster has left", () => {
     it("is wiped with 'reset: true', although it is no node any more", async () => {
         const cluster = await emptyHosts();
         await cluster.run(...onStacked("w1", "prepare")); // for the programs that a former node has
-        cluster.shell("w1", creating(remains));
+        // A reset keeps the files that were there before an earlier join.
+        cluster.shell("w1", `${creating(remains)}; echo /${remains[0]} >/var/lib/kubeadm-ha/foreign-files`);
         assert.match(await cluster.run(...withFlannel({ w1: { reset: true } })("w1", "prepare")), /is prepared/);
         assert.deepEqual(
             remains.filter((file) => cluster.host("w1").has(file)),

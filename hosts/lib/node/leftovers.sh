@@ -33,14 +33,20 @@ check_former_files() {
 
 # containerd uses only the first file. CNI_FILE is that of the add-on, and is not set with `cni: none`.
 # Source: containerd/go-cni, opts.go (loadFromConfDir)
+precedes_addon() { [[ -n ${CNI_FILE:-} && $1 =~ ^/etc/cni/net.d/([^/]+\.(conf|conflist|json))$ && ${BASH_REMATCH[1]} < $CNI_FILE ]]; }
+
+# A reset puts back the files from before the host's last join. These would be refused again.
+give_up_former_networks() {
+  local file
+  [ -e "$foreign_files" ] || return 0
+  while read -r file; do precedes_addon "$file" || echo "$file"; done <"$foreign_files" >"$foreign_files.tmp"
+  put_marker "$foreign_files"
+}
+
 check_former_networks() {
   local file first='' others=''
   while read -r file; do
-    if [[ -n ${CNI_FILE:-} && $file =~ ^/etc/cni/net.d/([^/]+\.(conf|conflist|json))$ && ${BASH_REMATCH[1]} < $CNI_FILE ]]; then
-      first+=" $file"
-    else
-      others+=" $file"
-    fi
+    if precedes_addon "$file"; then first+=" $file"; else others+=" $file"; fi
   done < <(files_in /etc/cni/net.d | sort)
   [ -z "$first" ] || finding red "pods would get their network from$first instead of the add-on's $CNI_FILE" \
     "move that out of its folder, $or_reset"
