@@ -95,7 +95,8 @@ export const scenarios: Record<string, string> = {
     paused: "An upgrade with a new setting passes a worker that is off and a paused pool, and both catch up under an application",
     rollBack:
         "Three masters and two workers go from 1.36 to 1.37, back with a killed engine, and forward again, under an application. A master joins in between. One master goes back a patch release, which is the same code with a lower number",
-    crashingKubelet: "A rollback from 1.37 to 1.36 under an application, while the newer kubelet crashes on a worker",
+    crashingKubelet:
+        "A rollback from 1.37 to 1.36 under an application, while the newer kubelet crashes on a worker and new pods get no network. Then a pool gets a static CPU manager, and loses it again",
     adoptManaged:
         "A master with hand-made encryption and audit log grows to three, becomes managed, rotates its CAs, gets a new key, and returns from the loss of all masters",
     adoptTutorials:
