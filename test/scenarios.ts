@@ -88,7 +88,7 @@ export const scenarios: Record<string, string> = {
     threeMachines:
         "[Three masters serve an application](serve-an-application.md) through Traefik and a virtual IP address: an upgrade, a round of reboots, a worker that joins and leaves, and a power cut on each machine",
     badDays:
-        "Three masters forward SSH: probes, a dead nginx on the holder of the address, two `repair` commands at once, and a master that is cut off",
+        "Three masters forward SSH: probes, a long session while backends change, a pod on a load balancer's port, a dead nginx on the holder of the address, two `repair` commands at once, and a master that is cut off",
     slowLearner: "A master joins over a link on which etcd's data takes longer than kubeadm and kubelet wait",
     repair: "Deleted Nodes, changed files, a damaged etcd member, a new address, and runs that are taken back",
     editsByHand: "etcd's folder is moved and a key is added by hand on the only master. Later runs lose neither",
