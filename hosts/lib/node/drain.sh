@@ -70,13 +70,13 @@ drain_node() {
   say "drains the node $NODE_NAME"
   run kube --request-timeout=30s cordon "$NODE_NAME" || die "node $NODE_NAME could not be cordoned"
   pods=$(evictable_pods 2>>"$STEP_LOG") || die "the pods of $NODE_NAME cannot be read from the API server at $ENDPOINT"
-  ! drain "$pods" || return 0
+  ! idly drain "$pods" || return 0
   if [ "${1:-}" = or-keep ]; then
     say "warning: goes on with the pods that remain after $((SECONDS - began)) s: $(remaining_pods "$pods")"
     return 0
   elif [ "$DRAIN_ON_TIMEOUT" = delete ]; then
     say "deletes the pods that remain after $((SECONDS - began)) s: $(remaining_pods "$pods")"
-    ! drain "$pods" --force --disable-eviction || return 0
+    ! idly drain "$pods" --force --disable-eviction || return 0
     # With this option, kubectl on a worker fails as soon as the first pod is gone.
     [ "$ROLE" != worker ] || ! within "$DRAIN_TIMEOUT" have_left "$pods" || return 0
   fi

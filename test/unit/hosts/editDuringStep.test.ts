@@ -28,6 +28,12 @@ describe("an edit by hand while a step runs (hosts/step)", () => {
         assertOnlyEdit("second\n");
     });
 
+    it("stays an edit while a step drains its node", () => {
+        const kube = `kube() { case $* in drain*) echo "by hand" >${etcd} ;; *"get node"*) echo node/m1 ;; esac; }`;
+        step("maintain", `. "$STEP_LIB/node/drain.sh"; NODE_NAME=m1 DRAIN_TIMEOUT=9; ${kube}; drain_node`);
+        assertOnlyEdit("first\n");
+    });
+
     it("is named and kept if the step then replaces the file", () => {
         const { stderr } = step("maintain", `${editedInWait}; echo second >${etcd}`);
         const copy = /has reverted \w+ edit by hand of \S+etcd.yaml; a copy is in (\S+)/.exec(stderr);
