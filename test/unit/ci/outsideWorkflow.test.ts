@@ -33,7 +33,7 @@ describe("workflow with internet access (.github/workflows/outside.yml)", () => 
     it("installs packages on the distributions in the README", () => {
         const readme = readFileSync(join(projectFolder, "README.md"), "utf8").replaceAll(/\s+/g, " ");
         const [, named] =
-            /`examples\/ci\/outside\.yml` is meant to test (.+?) with the official packages/.exec(readme) ?? [];
+            /`\.github\/workflows\/outside\.yml` is meant to test (.+?) with the official packages/.exec(readme) ?? [];
         const images = named?.match(/(Debian|Ubuntu|Rocky) [\d., and]+\d/g) ?? [];
         const expected = images.flatMap((words) => {
             const [distribution, ...versions] = words.split(/, | and | /).filter(Boolean);

@@ -36,7 +36,7 @@ describe("the standby of nodes in a rollout", () => {
         const watch = {
             nodes: async (name) => [{ name }],
             untilReturned: async () => {},
-            inspect: async (node) => ({ node, footprint: { node: node.name } }),
+            inspect: async (node) => ({ node, record: {}, footprint: { node: node.name } }),
             save: async () => {},
             afterTurn: async (name) => events.push(`${name} is back`),
         };
