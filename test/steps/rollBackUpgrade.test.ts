@@ -74,7 +74,8 @@ describeChange("begin-rollback", {
 describeChange("maintain: rollback of a worker", {
     given: begun,
     steps: back("w1", "maintain"),
-    always: [/\|drain\|/, /\|write_units\|/],
+    // At the first, the node is cordoned, and its drain begins.
+    always: [/\|outside_record\|/, /\|write_units\|/],
     check(cluster) {
         assertConsistsOf(cluster, masters, nodes);
         assertRuns(cluster, "w1", versions.old);
