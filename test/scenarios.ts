@@ -89,7 +89,8 @@ export const scenarios: Record<string, string> = {
         "[Three masters serve an application](serve-an-application.md) through Traefik and a virtual IP address: an upgrade, a round of reboots, a worker that joins and leaves, and a power cut on each machine",
     badDays:
         "Three masters forward SSH: probes, a long session while backends change, a pod on a load balancer's port, a dead nginx on the holder of the address, two `repair` commands at once, and a master that is cut off",
-    slowLearner: "A master joins over a link on which etcd's data takes longer than kubeadm and kubelet wait",
+    slowLearner:
+        "A master joins over a link on which etcd's data takes longer than kubeadm and kubelet wait, in two runs, and another waits behind it. An edit by hand during a snapshot",
     repair: "Deleted Nodes, changed files, a damaged etcd member, a new address, and runs that are taken back",
     editsByHand: "etcd's folder is moved and a key is added by hand on the only master. Later runs lose neither",
     paused: "An upgrade with a new setting passes a worker that is off and a paused pool, and both catch up under an application",
