@@ -3,6 +3,7 @@ import { mkdirSync, rmSync, symlinkSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { stringify } from "yaml";
 import { parseDifferences } from "../../cli/repair/differences";
+import { state } from "../../components/hostReport/askHosts";
 import { parseAnswer } from "../../components/hostReport/hostAnswer";
 import { allScripts } from "../../components/ssh/hostScripts";
 import { kubeadmPath } from "../../toolchain/locate";
@@ -45,8 +46,7 @@ describe("what a repair would lose, read with the real kubectl", function () {
     let host: HostFolder;
     const write = (path, object, format = stringify) => host.write(path, host.relocate(format(object)));
     beforeEach(() => {
-        const ofStatus = ["status", "cluster", "disks", "differences"].map((name) => `status/${name}.sh`);
-        host = new HostFolder(undefined, [...allScripts(), ...ofStatus]);
+        host = new HostFolder(undefined, [...allScripts(), ...state.scripts, "status/differences.sh"]);
         mkdirSync(join(host.path, "usr/local/bin"), { recursive: true });
         symlinkSync(join(dirname(kubeadmPath()), "kubectl"), join(host.path, "usr/local/bin/kubectl"));
         host.write("var/lib/kubeadm-ha/joined", "yes\n");
