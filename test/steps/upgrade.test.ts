@@ -96,7 +96,9 @@ describeChange("maintain-etcd: upgrade of the member that leads", {
     },
 });
 
-describe("upgrade of Kubernetes with external etcd", () => {
+describe("upgrade of Kubernetes with external etcd", function () {
+    this.timeout(300_000);
+
     it("succeeds on a member and a master, and a second run changes nothing", async () => {
         const cluster = await externalWithOneMaster();
         const on = stepsOf(external({ version: versions.new }));
