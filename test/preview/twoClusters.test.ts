@@ -27,6 +27,7 @@ describe("program with two clusters (examples/two-clusters)", function () {
             ),
             `${cluster}-access`,
             `${cluster}-deletion-guard`,
+            `${cluster}-encryption`,
             `${cluster}-first-master-found`,
             `${cluster}-kubeadm-addons`,
         ];
