@@ -85,7 +85,7 @@ export function testHealthCheck(masters: string[], made: () => LabCluster): void
             `set -e
             mkdir -p $(dirname ${settings})
             printf '[Service]\nRestrictAddressFamilies=\nRestrictAddressFamilies=AF_INET AF_UNIX AF_NETLINK\n' >${settings}
-            sed -i 's/server ${m3}:/server m3.example.com:/' /etc/kubeadm-ha/nginx.conf
+            ${replaceBackEnd(m3, "m3.example.com")}
             systemctl daemon-reload
             systemctl restart kubeadm-ha-load-balancer`,
         );
@@ -99,12 +99,17 @@ export function testHealthCheck(masters: string[], made: () => LabCluster): void
         await cluster.lab.ssh(
             "lb",
             `set -e
-            sed -i 's/server m3.example.com:/server ${m3}:/' /etc/kubeadm-ha/nginx.conf
+            ${replaceBackEnd("m3.example.com", m3)}
             rm ${settings}
             systemctl daemon-reload
             systemctl restart kubeadm-ha-load-balancer`,
         );
     });
+
+    /** Without the lock, the health check could write the former name back with a new mark. */
+    function replaceBackEnd(from: string, to: string): string {
+        return `flock /run/kubeadm-ha-locks/nginx sed -i 's/server ${from}:/server ${to}:/' /etc/kubeadm-ha/nginx.conf`;
+    }
 
     /** Makes the host refuse new connections from the load balancer. Open connections continue. */
     async function refuseHealthCheck(host: string): Promise<void> {
