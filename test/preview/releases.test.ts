@@ -10,7 +10,9 @@ import { told } from "../support/engine/told";
 import { assertGolden } from "../support/golden";
 
 /** Versions for which there is a recorded state. CONTRIBUTING.md explains how a release adds its state. */
-const releases = readdirSync(join(projectFolder, "test", "fixtures")).map((file) => file.replace(".json.br", ""));
+const releases = readdirSync(join(projectFolder, "test", "fixtures"))
+    .filter((file) => file.endsWith(".json.br"))
+    .map((file) => file.replace(".json.br", ""));
 
 /** In alphabetical order. `prepare` brings new scripts, and `maintain` new settings of the node. */
 const stepsOnWorker: Record<string, string[]> = {
