@@ -48,20 +48,31 @@ export function registered(): Registered[] {
 }
 
 /** Registers a cluster with mocks instead of the engine and plugins, and returns the registered resources. */
-export async function register(...clusters: [string, KubeadmClusterArgs][]): Promise<Registered[]> {
+export function register(...clusters: [string, KubeadmClusterArgs][]): Promise<Registered[]> {
+    return registerWith({}, ...clusters);
+}
+
+/** Does the same. @param outputs replace those that the mocks make up, by the name of their resource */
+export async function registerWith(
+    outputs: Record<string, object | undefined>,
+    ...clusters: [string, KubeadmClusterArgs][]
+): Promise<Registered[]> {
     const { log } = console;
     const { prepareStackTrace } = Error;
     console.log = () => {}; // each cluster prints its summary
     traceErrorsOnly(); // the SDK's traces take half of the time
     try {
-        return await registerAll(clusters);
+        return await registerAll(clusters, outputs);
     } finally {
         console.log = log;
         Error.prepareStackTrace = prepareStackTrace;
     }
 }
 
-async function registerAll(clusters: [string, KubeadmClusterArgs][]): Promise<Registered[]> {
+async function registerAll(
+    clusters: [string, KubeadmClusterArgs][],
+    outputs: Record<string, object | undefined>,
+): Promise<Registered[]> {
     latest = [];
     await pulumi.runtime.setMocks({
         call: () => ({}),
@@ -77,10 +88,8 @@ async function registerAll(clusters: [string, KubeadmClusterArgs][]): Promise<Re
             const clock = name.endsWith("-renewal") ? { validityEndTime: "2035-01-01T00:00:00Z" } : {};
             const base64 = Buffer.alloc(32, name).toString("base64");
             const kept = { output: inputs.input, result: `${name} RESULT`, base64 };
-            return {
-                id: name,
-                state: { ...inputs, ...pem, certRequestPem: `${name} REQUEST`, ...signed, ...read, ...clock, ...kept },
-            };
+            const madeUp = { ...pem, certRequestPem: `${name} REQUEST`, ...signed, ...read, ...clock, ...kept };
+            return { id: name, state: { ...inputs, ...madeUp, ...outputs[name] } };
         },
     });
     const options = rememberOptions();

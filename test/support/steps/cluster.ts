@@ -20,10 +20,21 @@ const bookkeeping = /^\w+\/(run\/kubeadm-ha|scripts\/new|var\/lib\/kubeadm-ha\/(
 
 /** Hosts on which the real hosts/step runs against stand-ins. standIns/cluster.sh describes what is simulated. */
 export class Cluster {
-    private readonly sandbox = new Sandbox();
+    private readonly sandbox: Sandbox;
     private readonly printed: Record<string, string> = {};
-    private clock = Math.floor(Date.now() / 1000);
-    readonly empty = this.save();
+    private clock: number;
+    /** Seconds by which the clock of the hosts has started behind this machine's. */
+    private readonly lag: number;
+    readonly empty: State;
+
+    /** @param time of the hosts, in milliseconds since 1970. Default: the present */
+    constructor(addresses?: Record<string, string>, time?: number) {
+        const now = Date.now();
+        this.sandbox = new Sandbox(addresses);
+        this.clock = Math.floor((time ?? now) / 1000);
+        this.lag = Math.floor(now / 1000) - this.clock;
+        this.empty = this.save();
+    }
 
     host(name: string): HostFolder {
         return this.sandbox.hosts[name];
@@ -160,7 +171,8 @@ export class Cluster {
     }
 
     private optionsOn(host: string, variables = {}) {
-        return { ...stepUser, cwd: this.host(host).path, env: { ...this.sandbox.environment(host), ...variables } };
+        const env = { ...this.sandbox.environment(host), CLOCK_LAG: `${this.lag}`, ...variables };
+        return { ...stepUser, cwd: this.host(host).path, env };
     }
 
     private file(path: string): string {

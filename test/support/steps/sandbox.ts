@@ -15,7 +15,7 @@ import { dirname, join } from "node:path";
 import { allScripts, workerScripts } from "../../../components/ssh/hostScripts";
 import { projectFolder } from "../../../toolchain/projectState";
 import { HostFolder } from "../hostFolder";
-import { addresses, versions } from "./configs";
+import { addresses as usualAddresses, versions } from "./configs";
 import { stepUser } from "./fileTree";
 import { replayScripts } from "./recordings";
 import { chosenTools, systemProgram } from "./tools";
@@ -54,7 +54,8 @@ export class Sandbox {
     readonly path = realpathSync(mkdtempSync(join(stepUser ? "/tmp" : tmpdir(), "steps-")));
     readonly hosts: Record<string, HostFolder> = {};
 
-    constructor() {
+    /** @param addresses of the hosts, by their names */
+    constructor(private readonly addresses = usualAddresses) {
         removeAfterExit(this.path);
         cpSync(join(__dirname, "standIns"), join(this.path, "standIns"), { recursive: true });
         cpSync(join(__dirname, "shell.sh"), join(this.path, "shell.sh"));
@@ -86,7 +87,7 @@ export class Sandbox {
             SANDBOX: this.path,
             HOST: host,
             HOST_ROOT: `${this.path}/${host}`,
-            ADDRESSES: Object.entries(addresses)
+            ADDRESSES: Object.entries(this.addresses)
                 .map(([name, address]) => `[${name}]=${address}`)
                 .join(" "),
         };

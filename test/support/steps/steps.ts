@@ -35,25 +35,26 @@ export function stepsOf(config: ClusterConfig, cluster: "ours" | "other" = "ours
             async input() {
                 const resources = registrations.get(key) ?? register([cluster, config]);
                 registrations.set(key, resources);
-                const { args, stdin } = inputIn(await resources, host, name);
+                const { args, stdin } = inputIn(await resources, addresses[host], name);
                 return { args, stdin: cluster === "ours" ? stdin : withOtherCa(stdin) };
             },
         }));
 }
 
-function inputIn(resources: Registered[], host: string, step: string) {
+/** Arguments and stdin of a step on the host with this address. */
+export function inputIn(resources: Registered[], address: string, step: string) {
     for (const resource of resources.filter(({ inputs }) => inputs.connection)) {
         const inputs = revealed(resource.inputs) as Registered["inputs"];
         for (const operation of ["create", "update", "delete"]) {
             const [name, ...args] = /kubeadm-ha\/step ([^']+)/.exec(inputs[operation])?.[1].split(" ") ?? [];
-            if (name === step && inputs.connection.host === addresses[host]) {
+            if (name === step && inputs.connection.host === address) {
                 const stdin: string = operation === "delete" ? inputs.lastStdin : inputs.stdin;
                 // The host has the scripts already, which a first step gets in the first line.
                 return { args, stdin: stdin.slice(stdin.indexOf("#")) };
             }
         }
     }
-    throw new Error(`No resource runs the step ${step} on ${host}`);
+    throw new Error(`No resource runs the step ${step} on ${address}`);
 }
 
 function withOtherCa(stdin: string): string {

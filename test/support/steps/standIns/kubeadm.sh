@@ -134,6 +134,21 @@ run_phases() {
   done
 }
 
+# On a host of test/fixtures/hosts, it writes what the real kubeadm has written there.
+readonly recorded=$HOST_ROOT/recorded
+if [ -d "$recorded" ]; then
+  case $* in
+    'init phase etcd local '*) exec cp "$recorded/etc/kubernetes/manifests/etcd.yaml" "$manifests" ;;
+    'init phase control-plane all '*) exec cp "$recorded"/etc/kubernetes/manifests/kube-*.yaml "$manifests" ;;
+    'init phase certs '*)
+      [[ $configuration =~ certificatesDir:\ ([^[:space:]]+) ]] || unknown
+      pair=${BASH_REMATCH[1]}/${4/-//}
+      exec cp "$recorded/etc/kubernetes/pki/${4/-//}".{crt,key} "${pair%/*}"
+      ;;
+    'upgrade node phase kubelet-config '*) need_api && exec cp "$recorded/var/lib/kubelet/config.yaml" "$kubelet" ;;
+  esac
+fi
+
 case $* in
   'init --config '* | 'join --config '* | 'reset --force'*) run_phases "$1" ;;
   # Source: `kubeadm join phase --help`. These two are in the recorded phases of join, and run alone as they do there.

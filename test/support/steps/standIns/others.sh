@@ -12,6 +12,7 @@ listens() {
 # The real program needs 30 ms to read a certificate, and steps read the same few again and again.
 read_certificate() {
   local certificate saved
+  if option checkend; then set -- "$@" -checkend $((value - CLOCK_LAG)); fi
   if option in; then certificate=$(<"$value") || exit; else read -rd '' certificate; fi
   saved=$(cksum <<<"${call//$HOST_ROOT/} $certificate")
   saved=$SANDBOX/certificates/${saved% *}
@@ -50,7 +51,8 @@ case $call in
   'nft --file -') if [[ $(cat) == *'dport 2379 ct state new'* ]]; then : >"$cluster/closed.$HOST"; fi ;;
   'nft delete table '* | 'nft list chains') ;;
   'openssl x509 '*) read_certificate "$@" ;;
-  'openssl dgst '* | 'openssl verify '*) exec real-openssl "$@" ;;
+  'openssl dgst '*) exec real-openssl "$@" ;;
+  'openssl verify '*) exec real-openssl verify -attime $((EPOCHSECONDS - CLOCK_LAG)) "${@:2}" ;;
   'openssl s_client -connect '*) about_url "//$3" && cat "$SANDBOX/$name/etc/kubernetes/pki/apiserver.crt" ;;
   *) unknown ;;
 esac

@@ -13,7 +13,7 @@ show_kubelet_unit() {
 case $* in
   '--quiet is-active kubelet') if kubelet_runs "$HOST"; then reply service-active; else reply service-inactive; fi ;;
   '--quiet is-active '*) if is_active "$HOST" "$3"; then reply service-active; else reply service-inactive; fi ;;
-  'show --property MainPID --value containerd') process=$(<"$cluster/services/$HOST.containerd") reply service-process ;;
+  'show --property MainPID --value '*) process=$(<"$cluster/services/$HOST.$5") reply service-process ;;
   'show --property FragmentPath,DropInPaths --value kubelet') printf %s "$HOST_ROOT" && reply service-files ;;
   'show --property ExecStart,Environment,EnvironmentFiles,FragmentPath,DropInPaths kubelet') show_kubelet_unit ;;
   'is-enabled '*) if [ -e "$cluster/enabled/$HOST.$2" ]; then echo enabled; else echo disabled && false; fi ;; # systemctl(1)
