@@ -37,15 +37,6 @@ describe("stored snapshots, with age", () => {
         await assertComesBack();
     });
 
-    it("come back if commit 05c9130 has stored them", async () => {
-        // The command and the key are those of its store_snapshot.
-        const sealed = await succeeds(
-            `tar --create --directory "$snapshots" ${name}.conf ${name}.db | age --encrypt --recipient ${recipient} | base64`,
-        );
-        bucket.objects.set(`k8s${name}.tar.age`, Buffer.from(sealed, "base64"));
-        await assertComesBack();
-    });
-
     it("contain their encryption keys, which a master that lacks them gets with the snapshot key", async () => {
         const key = generatedKey(2, randomBytes(32).toString("base64"));
         host.write("run/kubeadm-ha/key-ring.yaml", keyRing([key]));

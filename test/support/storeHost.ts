@@ -28,10 +28,13 @@ export class StoreHost extends HostFolder {
         this.write("etc/kubeadm-ha/snapshot-store.conf.new", all);
     }
 
-    /** Runs a step that encrypts nothing. It finds age and a recent curl, so it installs nothing. */
-    step(name: string): Promise<ShellRun> {
+    /**
+     * Runs a step. It finds age and a recent curl, so it installs nothing.
+     * @param standIns shell functions. Default: an age that fails, for steps that encrypt nothing
+     */
+    step(name: string, standIns = "age() { false; }"): Promise<ShellRun> {
         const curl = 'curl() { if [ "$1" = --version ]; then echo curl 7.88.1; else command curl "$@"; fi; }';
-        return this.shell(`age() { false; }; ${curl}; . scripts/steps/${name}.sh <<<'#last'`);
+        return this.shell(`${standIns}; ${curl}; . scripts/steps/${name}.sh <<<'#last'`);
     }
 
     /** Runs a script with the store's library and settings. */
