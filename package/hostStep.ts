@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Unwrap } from "@pulumi/pulumi";
+import type { Provider } from "@pulumi/pulumi/provider";
 import { unknownValue } from "@pulumi/pulumi/runtime/rpc";
 import { filesForPreview } from "../components/hostFiles/filesForPreview";
 import { shortDigest } from "../components/hostFiles/shortDigest";
@@ -11,7 +12,6 @@ import { NotReached } from "../components/ssh/hostRunner";
 import type { HostStepArgs } from "../components/ssh/hostStep";
 import { CommandFailed, type Connection } from "../components/ssh/sshClient";
 import { stepDigest } from "../components/ssh/stepDigest";
-import type { Operations } from "./operations";
 import { runOnHost } from "./runOnHost";
 
 /** The inputs of the program, with the engine's marks of secrets. */
@@ -35,7 +35,7 @@ interface State extends Omit<Checked, "files">, Partial<Pick<Inputs, "connection
 const pending = new Map<string, Inputs>();
 
 /** Operations of the resource HostStep (components/ssh/hostStep.ts). */
-export const hostStep: Operations = {
+export const hostStep: Required<Pick<Provider, "check" | "diff" | "create" | "update" | "delete" | "read">> = {
     async check(urn: string, former: Checked, inputs: Inputs) {
         pending.set(urn, inputs);
         return { inputs: inputs.kept ? former : checkedOf(inputs) };

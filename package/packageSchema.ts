@@ -108,9 +108,6 @@ export function packageSchema() {
                 },
                 required: Object.keys(outputs),
             },
-            "kubeadm-ha:index:HostState": {
-                description: "What was changed by hand on a host. A Cluster with `drift: true` creates it.",
-            },
         },
         types: types.all(),
     };

@@ -1,10 +1,7 @@
 import { main, type Provider } from "@pulumi/pulumi/provider";
 import { resetOptions } from "@pulumi/pulumi/runtime/settings";
-import { hostStateType, hostStepType } from "../components/pulumi/pluginTypes";
 import { version } from "../package.json";
-import { hostState } from "./hostState";
 import { hostStep } from "./hostStep";
-import { operationsOf } from "./operations";
 import { cancelWaiting, unreachedSteps } from "./runOnHost";
 import schema from "./schema.json";
 
@@ -15,7 +12,7 @@ import schema from "./schema.json";
 const plugin: Provider = {
     version,
     schema: JSON.stringify(schema),
-    ...operationsOf({ [hostStateType]: hostState, [hostStepType]: hostStep }),
+    ...hostStep,
     cancel: cancelWaiting,
     invoke: unreachedSteps,
     construct: (...args) =>

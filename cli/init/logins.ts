@@ -105,7 +105,7 @@ export class Logins {
             (hops) => hops.length > 2 || hops.some(({ openSsh, hostKey = "" }) => openSsh || isAuthorities(hostKey)),
         );
         const warnings = commandRunnerWarnings(this.plan, process.env.SSH_AUTH_SOCK, { backendUrl });
-        return needsPlugin || this.plan.drift || warnings.length > 0 ? "plugin" : "command";
+        return needsPlugin || warnings.length > 0 ? "plugin" : "command";
     }
 }
 

@@ -2,7 +2,6 @@ import { existsSync } from "node:fs";
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { type SshEndpoint, sshEndpoints } from "../../config/ssh/sshEndpoint";
-import { ConfigError } from "../../config/validation/configError";
 import { isMocked } from "../pulumi/mocks";
 import { hostStepType } from "../pulumi/pluginTypes";
 import { pluginOfProject, requirePlugin } from "../pulumi/requirePlugin";
@@ -41,10 +40,10 @@ export interface Runner {
 
 /**
  * @param steps returns those in the state
- * @throws ConfigError or RunError if the configuration needs our plugin, and cannot have it
+ * @throws RunError if the configuration needs our plugin, and cannot have it
  */
 export function chooseRunner(plan: ClusterPlan, steps: () => StepInState[]): Runner {
-    const name = plan.runner ?? runnerOf(steps()) ?? runnerOfNewCluster(plan);
+    const name = plan.runner ?? runnerOf(steps()) ?? ((pluginOfProject() ?? isMocked()) ? "plugin" : "command");
     return name === "plugin" ? withPlugin() : withCommands(plan);
 }
 
@@ -56,20 +55,12 @@ function runnerOf(steps: StepInState[]): RunnerName | undefined {
     return steps.some(({ type }) => type === hostStepType) ? "plugin" : "command";
 }
 
-function runnerOfNewCluster({ drift }: ClusterPlan): RunnerName {
-    return drift || (pluginOfProject() ?? isMocked()) ? "plugin" : "command";
-}
-
 function withPlugin(): Runner {
     requirePlugin();
     return { name: "plugin", warnings: [], forSteps: () => pluginRunner, takeOver: () => {}, unreached: askPlugin };
 }
 
 function withCommands(plan: ClusterPlan): Runner {
-    if (plan.drift) {
-        const words = "needs 'runner: plugin', because a remote.Command cannot refresh (docs/runners.md)";
-        throw new ConfigError([{ path: "cluster.drift", words }]);
-    }
     return {
         name: "command",
         warnings: commandRunnerWarnings(plan, process.env.SSH_AUTH_SOCK, { backendUrl: backendUrl() }),

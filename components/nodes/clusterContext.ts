@@ -9,7 +9,6 @@ import type { PlannedSteps } from "../ssh/plannedSteps";
 import type { SshAccess } from "../ssh/sshAccess";
 import type { StepRunner } from "../ssh/stepRunner";
 import type { RolloutWaits } from "../workloads/rolloutWaits";
-import type { Repairs } from "./hostStates";
 import type { UpgradeGates } from "./upgradeGates";
 
 /** Arguments that the components of all hosts need. */
@@ -30,7 +29,6 @@ export interface ClusterContext {
     pki: Pki;
     gates: UpgradeGates;
     waits: RolloutWaits;
-    repairs: Repairs;
     /** For the steps that change the version of Kubernetes. Default: none. */
     revertedRollbacks?: pulumi.Output<DeliveredFile[]>;
     /** Counts how often the removal of a lost host has had to be repeated. Default: never. */
@@ -50,14 +48,13 @@ export interface ClusterStepArgs extends Pick<ClusterContext, "cluster" | "plan"
 }
 
 export function clusterHost(
-    { cluster, clusterId, wholeCluster, access, runner, existing, repairs, planned, machines }: ClusterContext,
+    { cluster, clusterId, wholeCluster, access, runner, existing, planned, machines }: ClusterContext,
     name: string,
     own: Pick<HostArgs, "rebuilds" | "scripts" | "brief" | "isBooting">,
 ): Host {
     const shared = { cluster, clusterId, wholeCluster, access, runner, existing, planned };
     return new Host(name, {
         ...shared,
-        repairs: repairs[name],
         plannedRebuilds: machines?.get(name)?.rebuilds,
         isBooting: machines?.get(name)?.isBooting,
         ...own,

@@ -1,5 +1,4 @@
-/** Types of the resources whose operations are in package/. They are part of URNs: never change them. */
-export const hostStateType = "kubeadm-ha:index:HostState";
+/** Type of the resource whose operations are in package/. It is part of URNs: never change it. */
 export const hostStepType = "kubeadm-ha:index:HostStep";
 
 /** Function of the plugin that returns the steps whose hosts it has not reached yet. */

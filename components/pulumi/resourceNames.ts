@@ -10,8 +10,8 @@ import {
     steps,
 } from "./steps";
 
-/** Resources of a host that are no steps: the records and the guard of its machine, the records of its pause and its removals, and its state for `drift`. */
-const records = ["machine", "machine-ids", "machine-guard", "paused", "removals", "state"] as const;
+/** Resources of a host that are no steps: the records and the guard of its machine, and the records of its pause and its removals. */
+const records = ["machine", "machine-ids", "machine-guard", "paused", "removals"] as const;
 
 /** The resources of a host are called CLUSTER-HOST-KIND. */
 export type Kind =

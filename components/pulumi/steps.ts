@@ -32,8 +32,6 @@ export interface Step {
     joins?: boolean;
     /** It takes the host that it is named after out of the cluster. */
     removesHost?: boolean;
-    /** When `drift` finds changes by hand, a host's steps with `update` or `delete` get a new input, and so run again. This one does not. */
-    ignoresDrift?: boolean;
     /** Its parent is the cluster or the external etcd, and not the component of its host. */
     outsideComponent?: boolean;
     /** What follows the key in the name, if a host has several: "rejoin-2", "peer-192.0.2.8". */
@@ -55,7 +53,7 @@ export const hostSteps = {
     /** Installs containerd, kubelet and kubeadm. Its delete wipes the host. */
     host: { on: nodes, create: "prepare", update: "prepare", delete: "reset", hold: "hold", deliversScripts: true },
     /** Puts the next version beside the running one. */
-    stage: { on: masters, update: "stage", ignoresDrift: true },
+    stage: { on: masters, update: "stage" },
     /** Gives a running node the configured version, settings and certificates. Its delete takes the node out of the cluster. */
     node: {
         on: nodes,
@@ -129,14 +127,7 @@ export const hostSteps = {
     /** Forwards to all masters, and the ports of `forward` to their nodes. */
     "back-ends": { on: balancers, create: "back-ends", update: "back-ends" },
     /** Accepts the VRRP packets of another load balancer. */
-    peer: {
-        on: balancers,
-        create: "add-peer",
-        update: "add-peer",
-        delete: "remove-peer",
-        suffix: "address",
-        ignoresDrift: true,
-    },
+    peer: { on: balancers, create: "add-peer", update: "add-peer", delete: "remove-peer", suffix: "address" },
     "virtual-ip": {
         on: balancers,
         create: "virtual-ip",
@@ -149,8 +140,8 @@ export const hostSteps = {
 
     // A host's turn in a round of maintenance. A reboot ends the connection, so `patch` requests it, and `resume` logs in again.
 
-    patch: { on: [...nodes, ...etcd, ...balancers], create: "patch", update: "patch", ignoresDrift: true },
-    resume: { on: [...nodes, ...etcd, ...balancers], create: "resume", update: "resume", ignoresDrift: true },
+    patch: { on: [...nodes, ...etcd, ...balancers], create: "patch", update: "patch" },
+    resume: { on: [...nodes, ...etcd, ...balancers], create: "resume", update: "resume" },
 
     // Adoption.
 

@@ -66,8 +66,6 @@ export interface HostArgs {
     existing?: Promise<Existing>;
     /** Scripts that the host needs. Default: all. */
     scripts?: string[];
-    /** Number of times that changes by hand were undone. Default: none */
-    repairs?: pulumi.Output<number>;
     /** Number of times that the host has got a new disk. With each one, its steps run again. Default: none */
     rebuilds?: pulumi.Output<number>;
     /** The same number. `rebuilds` also waits until the machine is ready for its steps. */
@@ -162,13 +160,6 @@ export class Host {
         return `${this.args.cluster}-${stepResource(about, name, suffix)}`;
     }
 
-    /** Adds a file that changes if changes by hand were found on this host. So the step runs again, and undoes them. */
-    private withRepairs(files: pulumi.Input<DeliveredFile[]>): pulumi.Output<DeliveredFile[]> {
-        return pulumi
-            .all([files, this.args.repairs])
-            .apply(([known, repairs]) => (repairs ? [...known, listFile("repairs", [`${repairs}`])] : known));
-    }
-
     /** A provisional step gets a file that no script reads. Without that file, its inputs differ, and it runs again. */
     private marked(args: StepArgs, call: StepCall, { isProvisional }: StepInputs): StepArgs {
         const withMark = (): StepArgs => {
@@ -196,7 +187,6 @@ export class Host {
             name in hostSteps ? joined.has(this.name) : isInitialized;
         const later = reported && pulumi.output(reportOf(reported.by)).apply((report) => reported.files(report ?? ""));
         const files = later ? pulumi.all([inputs.files ?? [], later]).apply((all) => all.flat()) : inputs.files;
-        const followsDrift = name in hostSteps && (step.update || step.delete) && !step.ignoresDrift;
         const hold = step.delete && holdResource(cluster, this.name, this.resourceOf(name, inputs), step.hold);
         return {
             create: step.create && [step.create, ...args].join(" "),
@@ -205,7 +195,7 @@ export class Host {
             deletesFailed: step.deletesFailed,
             joins: step.joins,
             updatesOnCreate: step.update && !step.create ? existing?.then(isRunning) : undefined,
-            files: followsDrift ? this.withRepairs(files ?? []) : files,
+            files,
             deleteFiles,
             scripts: step.deliversScripts ? (scripts ?? allScripts()) : undefined,
             // Nodes and etcd members have the same hold against leaving.

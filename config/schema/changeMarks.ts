@@ -43,7 +43,6 @@ const marked: Record<ChangeMark, string[]> = {
         "protect",
         "allowLossOf",
         "retainDataDays",
-        "drift",
         "profile",
         "anonymousRequests",
         ...below(["oidc[]"], "issuer", "audiences", "caFile", "usernameClaim", "groupsClaim", "prefix"),

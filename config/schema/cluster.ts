@@ -161,11 +161,8 @@ export const clusterConfig = z.strictObject({
             "Days for which the host of an etcd member keeps its data, keys and snapshots after a reset, unless the member was first removed from etcd. `0` deletes them at once.",
         ),
     drift: z
-        .boolean()
-        .default(false)
-        .describe(
-            "Adds a resource for each host. Then `pulumi preview --refresh` shows what was changed by hand, and `pulumi up --refresh` undoes it.",
-        ),
+        .never({ error: "is no setting: remove it, and use 'kubeadm-ha status' and 'kubeadm-ha repair'" })
+        .optional(),
     profile: z
         .enum(["cis"])
         .optional()

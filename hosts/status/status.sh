@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # status: prints the state of this host (`npm run status`). Changes nothing.
 # Reads settings from stdin, as shell variables: those of hosts/steps/prepare.sh, VIRTUAL_IP on load balancers, and ALONE for
-# a report on this host only. Then a master leaves out the pod network, and a worker prints its own Node.
+# a report on this host only. Then a master leaves out the pod network.
 # Prints lines with fields separated by tabs:
 #   fact KEY VALUE
 #   fault WORDS ADVICE                               what could not be read on this host
@@ -267,12 +267,6 @@ tell_cluster() {
   fi
 }
 
-# As kubelet, which can read its own Node.
-tell_own_node() {
-  timeout 8 kubectl --kubeconfig "$kubelet_kubeconfig" get nodes --field-selector "metadata.name=$NODE_NAME" \
-    --output "go-template-file=$here/nodes.template" 2>>"$STEP_LOG"
-}
-
 fact membership "$(membership)"
 disks=$(check_disks)
 grep . <<<"$disks" | sed 's/^/trouble\t/'
@@ -301,5 +295,4 @@ case $ROLE in
     ;;
 esac
 if [ "$ROLE" = master ]; then tell_cluster; fi
-if [ "$ROLE" = worker ] && [ -n "${ALONE:-}" ]; then tell_own_node; fi
 exit 0

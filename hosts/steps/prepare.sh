@@ -163,7 +163,6 @@ update_running_node() {
   if [[ $ROLE == worker && -v former_taints ]] && has_joined; then follow_taints "$former_taints"; fi
   if [ "$ROLE" = master ]; then
     unblock_clients
-    if has_joined && is_revert_requested; then require_new_settings; fi
     inspect_new_settings
     answer_to_new_endpoint
   fi
@@ -238,6 +237,5 @@ refuse_unfit_files
 finish_interrupted_work
 update_running_node
 install_node
-note_requested_reverts
 say "is prepared for Kubernetes $KUBERNETES_VERSION"
 if [ "$RESET" = yes ]; then echo "prepared=$(date +%s)"; fi # makes the step check-join run again

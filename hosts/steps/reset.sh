@@ -52,7 +52,6 @@ else
   close_firewall node
   remove_network_manager_settings
   remove_registry_cas
-  rm -f "$known_reverts"
 fi
 end_together_again
 remove_swap_drop_in # after a boot, a kubelet without a cluster starts again and again

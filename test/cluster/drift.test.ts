@@ -11,8 +11,6 @@ interface Change {
     undo: string;
     /** Begin of the problem that `npm run status` shows for the host, or for the cluster. */
     shown: string;
-    /** Whether `pulumi up --refresh` leaves the change as it is. */
-    stays?: boolean;
 }
 
 const kubernetes = "/etc/kubernetes";
@@ -41,7 +39,6 @@ function removed(host: string, file: string): Change {
 function program(host: string, name: string): Change {
     const path = `$(type -P ${name})`;
     return {
-        stays: true,
         host,
         make: `touch -r ${path} /root/${name}.time && touch ${path}`,
         undo: `touch -r /root/${name}.time ${path}`,
@@ -61,7 +58,6 @@ const ofMaster: Change[] = [
         make: `touch ${kubernetes}/manifests/other.yaml`,
         undo: `rm ${kubernetes}/manifests/other.yaml`,
         shown: `${kubernetes}/manifests/other.yaml was added`,
-        stays: true,
     },
     {
         host: "m2",
@@ -73,8 +69,8 @@ const ofMaster: Change[] = [
 
 const ofWorker: Change[] = [
     edited("w1", "/var/lib/kubelet/config.yaml"),
-    { ...edited("w1", "/var/lib/kubelet/kubeadm-flags.env"), stays: true },
-    { ...edited("w1", "/etc/containerd/config.toml"), stays: true },
+    edited("w1", "/var/lib/kubelet/kubeadm-flags.env"),
+    edited("w1", "/etc/containerd/config.toml"),
     edited("w1", "/etc/containerd/kubeadm-ha.toml"),
     removed("w1", "/etc/sysctl.d/90-kubeadm-ha.conf"),
     removed("w1", "/etc/modules-load.d/kubeadm-ha.conf"),
@@ -108,14 +104,11 @@ const ofLoadBalancer: Change[] = [
 describePart("changes by hand", { hosts: ["m1", "m2", "m3", "w1"], settings: onMasters }, () => {
     it("are not reported after the changes that 'pulumi up' has made", async () => {
         await shows([]);
-        cluster.upWithHosts(
-            { w1: { labels: { "example.com/disk": "ssd" } } },
-            { ...cluster.withPlugin(), drift: true },
-        );
+        cluster.upWithHosts({ w1: { labels: { "example.com/disk": "ssd" } } }, cluster.withPlugin());
         await shows([]);
     });
 
-    it("are all reported with host and setting, and undone by 'pulumi up --refresh'", async () => {
+    it("are all reported with host and setting, until they are undone", async () => {
         const changes = [...ofMaster, ...ofWorker, ...ofLoadBalancer];
         const kubectl = (...args: string[]) => cluster.kubectl(...args);
         const etcdctl =
@@ -138,32 +131,16 @@ describePart("changes by hand", { hosts: ["m1", "m2", "m3", "w1"], settings: onM
         const wanted = [...changes.map(({ host, shown }) => `${host}: ${shown}`), ...inCluster];
         console.log(`      (${wanted.length} changes)`);
         await shows(wanted);
-        const { output } = cluster.stack.pulumi(["preview", "--refresh", "--diff", "--color", "never"]);
-        const shown = [
-            ...changes.map((change) => change.shown),
-            ...inCluster.slice(0, 4).map((words) => words.slice(4)),
-        ];
-        assert.deepEqual(
-            shown.filter((words) => !output.replaceAll(programPath, "PATH/$1 was").includes(words)),
-            [],
-        );
 
-        await cluster.underWrites(async () => {
-            cluster.stack.upOrThrow("--refresh");
-        });
-        const staying = changes.filter(({ stays }) => stays);
-        const ofNodes = inCluster.filter((words) => !words.includes("lacks the label"));
-        await shows([...staying.map(({ host, shown }) => `${host}: ${shown}`), ...ofNodes]);
-        for (const { host, undo } of staying) {
-            await cluster.lab.ssh(host, undo);
+        for (const { host, undo } of changes) {
+            await cluster.lab.ssh(host.replace("-lb", ""), undo);
         }
         await cluster.lab.ssh("m1", `${etcdctl} remove $(${etcdctl} list | awk -F, '$2 ~ /unstarted/ { print $1 }')`);
         kubectl("uncordon", "w1");
+        kubectl("label", "node", "w1", "example.com/disk=ssd");
         kubectl("taint", "node", "w1", "example.com/by-");
         kubectl("taint", "node", "m1", "node-role.kubernetes.io/control-plane=:NoSchedule");
         await shows([]);
-        const refreshed = cluster.stack.pulumi(["preview", "--refresh", "--expect-no-changes", "--color", "never"]);
-        assert.equal(refreshed.status, 0, refreshed.output);
     });
 
     it("do not hold up 'pulumi destroy', after which no host has the virtual IP address", async () => {

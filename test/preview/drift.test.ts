@@ -1,73 +1,76 @@
 import { strict as assert } from "node:assert";
-import { partsOf } from "../../cli/checkPlan/part";
-import { readPlan } from "../../cli/checkPlan/plan";
-import { planInWords } from "../../cli/checkPlan/planInWords";
+import { judgePlan } from "../../cli/checkPlan/judgement";
+import { usePackage } from "../support/engine/projects";
 import { operationsOf } from "../support/engine/stack";
 import { StandInCluster } from "../support/engine/standInCluster";
+import { hasCommit } from "../support/git";
 
-describe("changes by hand in the preview (drift: true)", function () {
-    this.timeout(300_000);
+const lastWithDrift = "0d10a73e";
+
+describe("a state with the resources of 'drift: true'", function () {
+    this.timeout(900_000);
     this.bail(true);
 
-    const manifest = "/etc/kubernetes/manifests/etcd.yaml";
-    const joined = "fact\tmembership\tjoined\n";
+    const addresses = { lb: "127.0.0.10", m1: "127.0.0.11", w1: "127.0.0.21", w2: "127.0.0.22" };
     let cluster: StandInCluster;
-    before(async () => {
+    const configure = (changes: object) => cluster.configure(cluster.config(changes, ["m1"], ["w1", "w2"]));
+    const isState = ({ type }: { type: string }) => type === "kubeadm-ha:index:HostState";
+
+    before(async function () {
+        if (!hasCommit(lastWithDrift)) {
+            this.skip();
+        }
         cluster = await StandInCluster.start("drift");
-        cluster.configure(cluster.config());
+        usePackage(cluster.stack.folder, lastWithDrift);
+        configure({ runner: "plugin", drift: true });
         cluster.stack.upOrThrow();
+        // The steps of a repaired host have the number of its repairs as an input.
+        for (const [name, address] of Object.entries(addresses)) {
+            const edit = name === "w2" ? "changed\t/var/lib/kubelet/config.yaml\n" : "";
+            cluster.hosts.answer(address, `fact\tmembership\tjoined\n${edit}`);
+        }
+        cluster.stack.upOrThrow("--refresh");
+        assert.ok(/"repairs": ?1/.test(cluster.stack.stateFile()));
+        usePackage(cluster.stack.folder);
     });
     after(() => cluster?.remove());
 
-    it("need one more resource for each host, and no step and no connection", () => {
+    it("is refused while the stack file has the setting", () => {
+        const { status, output } = cluster.stack.pulumi(["preview", "--color", "never"]);
+        assert.notEqual(status, 0);
+        assert.match(output, /cluster\.drift.* remove it.*kubeadm-ha repair/);
+    });
+
+    it("is refreshed without a connection", () => {
+        configure({});
         const connections = cluster.hosts.connections();
-        cluster.configure(cluster.config({ drift: true }));
-        assert.deepEqual(changesIn(cluster.stack.planFile()), states("create"));
-        cluster.stack.upOrThrow();
-        assert.deepEqual(cluster.stack.plan(), []);
+        cluster.stack.pulumiOrThrow(["refresh", "--yes", "--skip-preview"]);
         assert.equal(cluster.hosts.connections(), connections);
     });
 
-    it("are shown with host and file after a refresh, until they are undone", () => {
-        for (const address of ["10", "11", "13", "21"]) {
-            cluster.hosts.answer(`127.0.0.${address}`, joined);
-        }
-        cluster.hosts.answer("127.0.0.12", `${joined}changed\t${manifest}\n`);
-        assert.deepEqual(cluster.stack.plan(), []);
-        const { output } = cluster.stack.pulumi(["preview", "--refresh", "--diff", "--color", "never"]);
-        assert.match(
-            output,
-            new RegExp(`drift-m2-state\\]\\s+--outputs:--\\s+~ differences: \\[\\s+\\+ .*"${manifest} was changed`),
+    it("loses them and nothing else in the first 'pulumi up', also without the setting 'runner'", () => {
+        const plan = cluster.stack.planFile();
+        const lost = operationsOf(plan).filter(({ operation }) => !["create", "update"].includes(operation));
+        assert.deepEqual(
+            lost.map(({ operation, name }) => `${operation} ${name}`).sort(),
+            Object.keys(addresses).map((name) => `delete drift-${name}-state`),
         );
-        const plan = cluster.stack.planFile("--refresh");
-        const repair = ["changes", "changes-ended", "m2-host", "m2-node", "m2-state"].map(
-            (step) => `update drift-${step}`,
-        );
-        assert.deepEqual(changesIn(plan), repair);
-        const read = readPlan(plan);
-        assert.match(planInWords(read, partsOf(read.resources)), /m2/);
-        assert.notEqual(cluster.stack.pulumi(["preview", "--refresh", "--expect-no-changes"]).status, 0);
+        assert.ok(lost.every(isState));
+        const { passes, words } = judgePlan(plan, {});
+        assert.ok(passes, words);
+        assert.match(words, /No host joins or leaves/);
 
-        cluster.stack.upOrThrow("--refresh");
+        const before = Object.values(addresses).map((address) => cluster.hosts.stepsOn(address).length);
+        cluster.stack.upOrThrow();
+        const steps = Object.values(addresses).map((address, at) => cluster.hosts.stepsOn(address).slice(before[at]));
+        assert.ok(!cluster.stack.stateFile().includes("HostState"));
         assert.deepEqual(cluster.stack.plan(), []);
-        assert.deepEqual(changesIn(cluster.stack.planFile("--refresh")), repair, "it is still there");
-        cluster.hosts.answer("127.0.0.12", joined);
-        assert.equal(cluster.stack.pulumi(["preview", "--refresh", "--expect-no-changes"]).status, 0);
+        // Those of any update of the package.
+        assert.deepEqual(steps, [
+            ["install-load-balancer", "first-back-end", "back-ends"],
+            ["prepare", "maintain"],
+            ["prepare", "maintain"],
+            ["prepare", "maintain"],
+        ]);
     });
-
-    it("include hosts that do not answer, whose resources stay", () => {
-        cluster.hosts.switchOff();
-        assert.deepEqual(changesIn(cluster.stack.planFile("--refresh")), states("update"));
-    });
-
-    /** The operations in a plan, for example "update drift-m2-state". */
-    function changesIn(plan: string): string[] {
-        return operationsOf(plan)
-            .map(({ operation, name }) => `${operation} ${name}`)
-            .sort();
-    }
-
-    function states(operation: string): string[] {
-        return ["lb", "m1", "m2", "m3", "w1"].map((host) => `${operation} drift-${host}-state`);
-    }
 });

@@ -18,7 +18,6 @@ import { reachHosts } from "../../components/ssh/reachHosts";
 import { runOnHosts } from "../../components/ssh/runOnHosts";
 import { reportTimeouts } from "../../components/ssh/timeouts";
 import { planCluster } from "../../config/clusterPlan";
-import { driftOn } from "../../package/hostDrift";
 import { smallCluster } from "../support/configs/examples";
 import { freePort } from "../support/port";
 import { KeyFolder } from "../support/ssh/keyFolder";
@@ -188,12 +187,6 @@ describe("a host in trouble, at a real sshd", () => {
                 snapshotsInWords(listed),
                 /m1 answers with an error: .*step list-snapshots failed .*: Input\/output error; what to do: /,
             );
-        });
-
-        it("in a refresh", async () => {
-            troubled.has(`${otherUser}; exit 142`);
-            const { left } = await driftOn({ ...placesOf(plan)[0], ...loginWith() });
-            assert.match(left.join(), /^answers with an error: .*Please login/);
         });
     });
 

@@ -1,5 +1,4 @@
 import { strict as assert } from "node:assert";
-import { deliver, listFile } from "../../components/hostFiles/delivery";
 import { assertRefused, assertRuns } from "../support/steps/checks";
 import { external, stacked, versions } from "../support/steps/configs";
 import { repair } from "../support/steps/repair";
@@ -155,24 +154,6 @@ describe("edits by hand on a master", function () {
             ...onStacked("m1", "prepare"),
             ...withPause("m1", "maintain"),
         );
-        assert.match(has(cluster, scheduler), /# mine/);
-    });
-
-    it("are reverted when `drift` asks for it", async () => {
-        const cluster = await oneMaster();
-        edit(cluster, scheduler);
-        const counter = deliver([listFile("repairs", ["1"])]);
-        const steps = onStacked("m1", "prepare", "maintain").map((step) => ({
-            ...step,
-            input: (printed) =>
-                step.input(printed).then(({ args, stdin }) => ({ args, stdin: stdin.replace("#last\n", counter) })),
-        }));
-        await cluster.run(...steps);
-        assert.doesNotMatch(has(cluster, scheduler), /# mine/);
-
-        edit(cluster, scheduler);
-        cluster.shell("m1", "rm /var/lib/kubeadm-ha/{settings-applied,settings-reverts}"); // as 0.5.0 has left it
-        await cluster.run(...steps);
         assert.match(has(cluster, scheduler), /# mine/);
     });
 

@@ -80,7 +80,9 @@ describe("documentation", () => {
     });
 
     it("shows only settings that the schema accepts", () => {
-        const examples = all.flatMap((one) => examplesIn(one).map((example) => ({ page: one.path, ...example })));
+        // The changelog must also name settings that are gone.
+        const manual = all.filter(({ path }) => path !== "CHANGELOG.md");
+        const examples = manual.flatMap((one) => examplesIn(one).map((example) => ({ page: one.path, ...example })));
         assert.ok(examples.length > 100, `only ${examples.length} examples`);
         assert.deepEqual(
             examples.filter(({ refusal }) => refusal),

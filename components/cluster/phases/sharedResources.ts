@@ -2,7 +2,6 @@ import * as pulumi from "@pulumi/pulumi";
 import type { SnapshotKeys } from "../../etcd/snapshotStore";
 import type { BroughtKeys } from "../../hostFiles/encryptionConfiguration";
 import type { ClusterContext } from "../../nodes/clusterContext";
-import { watchHosts } from "../../nodes/hostStates";
 import { UpgradeGates } from "../../nodes/upgradeGates";
 import { encryptionKeys } from "../../pki/encryptionKeys";
 import { Pki } from "../../pki/pki";
@@ -59,7 +58,6 @@ export function createSharedResources(run: Run, waits: RolloutWaits, allowed: Pr
         machines: createMachines(run),
         revertedRollbacks: revertedRollbacksFile(run),
         repeatedRemovals: (host) => run.afterChecks(({ previous }) => repeatedRemovals(host, previous)),
-        repairs: watchHosts(name, plan, access, child),
         encryption,
         restoreKeys: restoreKeys.files,
         snapshotKeys: restoreKeys.forUploads,

@@ -14,8 +14,6 @@ readonly accepted_edits=/var/lib/kubeadm-ha/settings-accepted edits=/run/kubeadm
 # Has each edited version of a file, below its whole path.
 readonly edited_files=/var/lib/kubeadm-ha/settings-edited
 readonly announced_edits=/run/kubeadm-ha/announced-edits listed_settings=/run/kubeadm-ha/present-settings
-# With `drift: true`, steps get the number of times that the user has asked to revert changes by hand.
-readonly requested_reverts=/run/kubeadm-ha/repairs known_reverts=/var/lib/kubeadm-ha/settings-reverts
 
 # Runs before begin_record.
 begin_edits() {
@@ -123,17 +121,9 @@ edit_in_words() {
   if [ -e "$(copy_of_edit "$1")" ]; then printf '; a copy is in %s' "$(copy_of_edit "$1")"; fi
 }
 
-# The number that a host of version 0.5.0 or earlier gets first is no new request.
-is_revert_requested() { [[ -e $requested_reverts && -e $known_reverts ]] && [ "$(<"$requested_reverts")" -gt "$(<"$known_reverts")" ]; }
-
-note_requested_reverts() {
-  { cat "$requested_reverts" 2>/dev/null || echo 0; } >"$known_reverts.tmp"
-  put_marker "$known_reverts"
-}
-
 # spare_edit FILE: FILE.new is about to replace it. If that would only revert an edit, FILE.new gets the edit, too.
 spare_edit() {
-  if [ -e "$1" ] && is_edited "$1" && [[ $(edit_of "$1") == *$'\t'$(file_digest "$1.new") ]] && ! is_revert_requested; then
+  if [ -e "$1" ] && is_edited "$1" && [[ $(edit_of "$1") == *$'\t'$(file_digest "$1.new") ]]; then
     cat "$1" >"$1.new"
   fi
 }

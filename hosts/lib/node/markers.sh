@@ -13,8 +13,6 @@ readonly marker_table=(
   removed:{snapshots,before-repair,settings-edited,'etcd-before-recovery-*'}
   # The reset itself needs these. It removes each when it is done with it.
   needed:{cluster-id,holds,etcd-data,nothing-to-retain,foreign-files.tar,'firewall-of*',registry-cas}
-  # From `prepare`, which does not run again before a failed join is repeated. The step `reset` removes it.
-  needed:settings-reverts
   # Ways back, and the list of the files of other programs.
   kept:{retained,undoing-reset,'removed-files.tar*',before-adoption,foreign-files}
   # Of the packages and the container runtime, which stay.

@@ -194,7 +194,6 @@ function clusterChanges(): [string, SettingChange][] {
                 runner: "command",
                 protect: false,
                 retainDataDays: 0,
-                drift: true,
                 swap: "disable",
                 selinux: "permissive",
                 firewall: "open",

@@ -57,9 +57,8 @@ const variants = {
     },
     managed: { adoption: "managed", network: { cni: "none" } },
     "lost-balancer-and-member": everyRole,
-    drift: {
+    "drained-with-sudo": {
         ...everyRole,
-        drift: true,
         workers: [host("w1", 21, { drained: true, reset: true })],
         ssh: { user: "ops" },
         sudoPassword: "password",
@@ -138,7 +137,7 @@ for (const runner of ["command", "plugin"]) {
 
         it("of the usual cluster", () => assertGolden(`graphs/${runner}/usual.txt`, `${ofUsual.join("\n")}\n`));
 
-        for (const [name, changes] of Object.entries(variants).filter(([, one]) => runner === "plugin" || !one.drift)) {
+        for (const [name, changes] of Object.entries(variants)) {
             it(`differs from that as before: ${name}`, async () => {
                 const graph = await graphOf({ ...changes, runner });
                 const titleOf = (resource) => resource.split("\n")[0];

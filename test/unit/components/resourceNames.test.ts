@@ -3,7 +3,7 @@ import { judgePlan } from "../../../cli/checkPlan/judgement";
 import { withoutControlPlane, withoutNodes } from "../../../cli/recover/withoutNodes";
 import type { KubeadmClusterArgs } from "../../../components/cluster/cluster";
 import { nameInUrn } from "../../../components/pulumi/nameInUrn";
-import { hostStateType, stashType, stepTypes } from "../../../components/pulumi/pluginTypes";
+import { stashType, stepTypes } from "../../../components/pulumi/pluginTypes";
 import { kindOf, kinds } from "../../../components/pulumi/resourceNames";
 import { hostKey, smallCluster } from "../../support/configs/examples";
 import { type Registered, register } from "../../support/engine/register";
@@ -59,7 +59,7 @@ describe("names of a host's resources", () => {
     const states: Record<string, Resource[]> = {};
     before(async () => {
         for (const [title, config] of Object.entries({
-            plugin: { ...everyHost, runner: "plugin" as const, drift: true },
+            plugin: { ...everyHost, runner: "plugin" as const },
             command: { ...everyHost, runner: "command" as const },
             adopted,
         })) {
@@ -68,7 +68,7 @@ describe("names of a host's resources", () => {
     });
 
     it("are all in the table, which has no others except those that need a state or a machine", () => {
-        const names = namesOfHosts(Object.values(states).flat(), [...stepTypes, hostStateType, stashType]);
+        const names = namesOfHosts(Object.values(states).flat(), [...stepTypes, stashType]);
         assert.deepEqual(
             names.filter((name) => !kindOf(name, nodeOf(name))),
             [],

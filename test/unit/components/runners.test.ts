@@ -63,9 +63,6 @@ describe("runner: command", () => {
         });
     }
 
-    it("refuses drift: true", () =>
-        assert.rejects(register(["c", smallCluster({ runner: "command", drift: true })]), /needs 'runner: plugin'/));
-
     it("keeps each delete of a lost load balancer, without its command", async () => {
         const config = { ...configurations["every kind of host"], runner: "command" };
         const loadBalancers = config.loadBalancers.map((one) => ({ ...one, lost: false }));

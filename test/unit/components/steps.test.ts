@@ -70,7 +70,7 @@ describe("a host", () => {
         const found = [];
         const access = { connection: () => ({ host: "192.0.2.1" }), elevation: () => ({ how: "passwordless" }) };
         const runner = (name, args) => void found.push({ name, ...args });
-        register(new Host("m1", { cluster: "c", access, runner, existing, repairs: pulumi.output(2) } as never));
+        register(new Host("m1", { cluster: "c", access, runner, existing } as never));
         return JSON.parse(JSON.stringify(await resolved(found)));
     };
 

@@ -28,7 +28,6 @@ describe("the component in a user's program", () => {
                 upgrade: { before: "true", after: "true" },
             }),
         ],
-        "with drift": [smallCluster({ masters, drift: true })],
     };
     for (const [title, [config, outputs]] of Object.entries(cases)) {
         it(`runs on mocks ${title}`, async () => {

@@ -27,3 +27,12 @@ describe("the hosts in the state of a replacement that has stopped", () => {
         assert.deepEqual(workersOf({ workers: [worker(1), worker(2)] }, after), ["w3", "w1"]);
     });
 });
+
+describe("the hosts in a state whose configuration has 'drift'", () => {
+    it("are read", () => {
+        const saved = { config: { ...smallCluster(), drift: true }, secrets: [] };
+        const parts = { masters: [], workers: [], loadBalancers: [], etcdHosts: [] };
+        const { plan } = hostsInState({ name: "prod", ...parts, applied: saved, newestConfig: saved } as never);
+        assert.equal(plan.masters[0].name, "m1");
+    });
+});
