@@ -2,12 +2,11 @@ import { execFileSync } from "node:child_process";
 import { cpSync, rmSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { Command } from "commander";
-import manifest from "../package.json";
+import { name, version } from "../package.json";
 import { projectFolder } from "../toolchain/projectState";
 import { runMain } from "../toolchain/runMain";
 import { bundle, copy, data, licensesOf } from "./bundle";
 
-const { name, version } = manifest;
 const launcher = `pulumi-resource-${name}`;
 const dist = join(projectFolder, "dist");
 
@@ -21,29 +20,9 @@ async function main(): Promise<void> {
     console.log(files.map((file) => relative(projectFolder, join(dist, file))).join("\n"));
 }
 
-/** The files of `npm pack`, with a manifest for a release. */
 function makeNpmPackage(): string {
-    const pack = (cwd: string): string =>
-        execFileSync("npm", ["pack", "--silent", "--ignore-scripts=false", "--pack-destination", dist], {
-            cwd,
-            encoding: "utf8",
-        }).trim();
-    execFileSync("tar", ["-xzf", pack(projectFolder)], { cwd: dist });
-    const folder = join(dist, "package");
-    writeFileSync(join(folder, "package.json"), JSON.stringify(npmManifest(), null, 2));
-    return pack(folder);
-}
-
-/** Pulumi's SDKs have a range of versions, so that the user's program and this package can share one copy. */
-function npmManifest() {
-    const { private: _, scripts, devDependencies, dependencies, ...shared } = manifest;
-    const { tsx, typescript, ...needed } = dependencies;
-    return {
-        ...shared,
-        dependencies: Object.fromEntries(
-            Object.entries(needed).map(([name, exact]) => [name, name.startsWith("@pulumi/") ? `^${exact}` : exact]),
-        ),
-    };
+    const options = ["--silent", "--ignore-scripts=false", "--pack-destination", dist];
+    return execFileSync("npm", ["pack", ...options], { cwd: projectFolder, encoding: "utf8" }).trim();
 }
 
 async function makeArchives(folder: string): Promise<string[]> {
