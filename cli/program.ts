@@ -57,7 +57,7 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
         1,
     )
         .argument("<version>", "version of Kubernetes, 1.x.y")
-        .option("--arch <name>", "amd64 or arm64; can be repeated; default: KUBEADM_HA_ARCH, else this machine's", more)
+        .option("--arch <name>", "amd64 or arm64; can be repeated; default: this machine's", more)
         .option("--output <folder>", "folder of the bundle; default: bundles/VERSION")
         .addOption(json())
         .action(async (kubernetesVersion, options) => {

@@ -47,7 +47,7 @@ export async function runOnHosts(commands: HostCommand[], options: RunOptions): 
     return outcomes;
 }
 
-export async function runOnHost(
+async function runOnHost(
     { command, stdin, report, configured, ...saved }: HostCommand,
     runner: HostRunner,
     say?: RunOptions["say"],
