@@ -8,7 +8,7 @@ config:
     runner: command
     protect: false
     ssh: {privateKeyFile: .state/lab/dev/id_ed25519, knownHosts: .state/lab/dev/known_hosts}
-    loadBalancer: {host: 10.77.0.10}
+    loadBalancers: [{name: lb, host: 10.77.0.10}]
     masters:
       - {name: m1, host: 10.77.0.11}
       - {name: m2, host: 10.77.0.12}

@@ -41,7 +41,7 @@ const sharedNames: Record<string, string> = {
     KubeadmClusterConfigurationApiServerExtraEnv: "EnvironmentVariable",
     KubeadmClusterConfigurationApiServerExtraVolume: "Volume",
     KubeadmClusterConfigurationControllerManager: "ControlPlaneComponent",
-    LoadBalancerSsh: "HostSsh",
+    NamedLoadBalancerSsh: "HostSsh",
     NodeKubeadmJoinConfiguration: "InitOrJoinConfiguration",
     NodeKubeadmNodeRegistrationKubeletExtraArg: "Argument",
     NodeKubeadmPatch: "TextFile",

@@ -45,15 +45,16 @@ export function configurationOf(hosts: Host[], settings: Tree, otherNodes: strin
         const all = [...entries(role), ...listed(key)];
         return all.length > 0 ? { [key]: all } : {};
     };
-    const balancers = entries("load-balancer");
-    const isSingle = balancers.length === 1 && !settings.loadBalancers;
-    const { nodeIp: _, name, ...single } = balancers[0] ?? {};
+    const [only, second] = entries("load-balancer");
+    const isSingle = only && !second && !settings.loadBalancers;
+    // Only a virtual IP address needs the load balancer's own.
+    const { nodeIp: _, ...single } = only ?? {};
+    const { loadBalancer: ofSingle = {}, ...rest } = settings;
     return {
-        ...merge(settings, {
-            ssh: common,
-            ...(isSingle && { loadBalancer: { ...(name !== "lb" && { name }), ...single } }),
-        }),
-        ...(!isSingle && list("loadBalancers", "load-balancer")),
+        ...merge(isSingle ? rest : settings, { ssh: common }),
+        ...(isSingle
+            ? { loadBalancers: [merge(ofSingle as Tree, settings.virtualIp ? only : single)] }
+            : list("loadBalancers", "load-balancer")),
         ...list("masters", "master"),
         ...list("workers", "worker"),
     } as ClusterConfig;
@@ -108,7 +109,7 @@ function namesOf(hosts: Host[], others: string[]): string[] {
 
 /** The name of each of these hosts in their configuration. */
 export function namesIn(config: ClusterConfig, hosts: Host[]): string[] {
-    const balancers = config.loadBalancers ?? [{ name: config.loadBalancer?.name ?? "lb" }];
-    const lists = { master: [...config.masters], worker: [...(config.workers ?? [])], "load-balancer": [...balancers] };
+    const { masters, workers = [], loadBalancers = [] } = config;
+    const lists = { master: [...masters], worker: [...workers], "load-balancer": [...loadBalancers] };
     return hosts.map(({ role }) => lists[role].shift()?.name as string);
 }

@@ -79,9 +79,6 @@ export function requestOf(options: InitOptions): Request {
             "Several load balancers need one address. Add --virtual-ip ADDRESS, or --endpoint NAME:PORT with a name that leads to all.",
         );
     }
-    if (loadBalancer.length === 1 && settings.virtualIp && !settings.loadBalancers) {
-        throw new Error("--virtual-ip needs two load balancers. With none, the masters share the address.");
-    }
     if (from === undefined && !hasEndpoint({ hosts, settings })) {
         throw new Error(`The cluster needs one address for its masters. ${endpointAdvice}`);
     }

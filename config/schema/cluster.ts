@@ -49,18 +49,16 @@ export const clusterConfig = z.strictObject({
         .meta({ examples: [{ user: "ops", knownHosts: "./known_hosts" }] })
         .prefault({})
         .describe("SSH access to the hosts; each host can override it."),
-    loadBalancer: loadBalancer
-        .meta({ examples: [{ host: "192.0.2.10" }] })
-        .optional()
-        .describe(
-            "Host on which nginx is set up as the load balancer. Without it, set `endpoint` to your own load balancer.",
-        ),
     loadBalancers: z
         .array(loadBalancerOfSeveral)
         .min(1)
-        .meta({ examples: [[{ name: "lb1", host: "192.0.2.9" }]] })
+        .meta({ examples: [[{ name: "lb", host: "192.0.2.10" }]] })
         .optional()
-        .describe("Several load balancers, instead of `loadBalancer`. One of them has the address `virtualIp`."),
+        .describe("Hosts on which nginx is set up as the load balancer. Several need `virtualIp` or `endpoint`."),
+    loadBalancer: loadBalancer
+        .meta({ examples: [{ host: "192.0.2.10" }] })
+        .optional()
+        .describe("Short for `loadBalancers` with one entry."),
     virtualIp: virtualIp
         .meta({ examples: [{ address: "192.0.2.100" }] })
         .optional()

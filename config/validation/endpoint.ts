@@ -41,7 +41,7 @@ export function endpointMistakes(config: CompleteClusterConfig): Mistake[] {
                 path: "cluster.endpoint",
                 words: several
                     ? "is missing; set it to a name that leads to all load balancers, or set cluster.virtualIp"
-                    : "is missing; set it, or set cluster.loadBalancer to a host on which nginx is set up, or cluster.virtualIp to an unused address that the masters share",
+                    : "is missing; set it, or set cluster.loadBalancers to hosts on which nginx is set up, or cluster.virtualIp to an unused address that the masters share",
                 example: "api.example.com:6443",
                 comparedWith: ["cluster.loadBalancer", "cluster.loadBalancers", "cluster.virtualIp"],
             },

@@ -26,7 +26,7 @@ export function forwardMistakes(config: CompleteClusterConfig): Mistake[] {
     }
     if (placedLoadBalancers(config).length === 0) {
         const words =
-            "needs a load balancer of kubeadm-ha; set cluster.virtualIp or cluster.loadBalancer, or let your own load balancer forward to the NodePorts";
+            "needs a load balancer of kubeadm-ha; set cluster.virtualIp or cluster.loadBalancers, or let your own load balancer forward to the NodePorts";
         return [{ path: "cluster.forward", words, comparedWith: ofLoadBalancers }];
     }
     const range = nodePortRange(config);

@@ -17,7 +17,8 @@ export function loadBalancerMistakes(config: CompleteClusterConfig): Mistake[] {
         return [{ path: "cluster.loadBalancers", words }];
     }
     if (virtualIp && loadBalancer) {
-        const words = "needs several load balancers; move cluster.loadBalancer into the list cluster.loadBalancers";
+        const words =
+            "cannot be combined with cluster.loadBalancer; move that into the list cluster.loadBalancers, with the same name";
         return [{ path: "cluster.virtualIp", words, comparedWith: ["cluster.loadBalancer"] }];
     }
     if (virtualIp?.port && loadBalancers) {

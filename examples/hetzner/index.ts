@@ -71,7 +71,7 @@ export = async (): Promise<pulumi.Inputs> => {
     const { kubeconfig } = await KubeadmCluster.create("prod", {
         kubernetesVersion: "1.37.2",
         runner: "command",
-        loadBalancer,
+        loadBalancers: [loadBalancer],
         endpoint: pulumi.interpolate`${privateIp}:6443`,
         clientAccess: { endpoint: pulumi.interpolate`${loadBalancer.host}:6443` },
         masters: ["m1", "m2", "m3"].map(node),

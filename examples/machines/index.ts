@@ -19,7 +19,7 @@ const settings = new pulumi.Config("kubeadm-ha").requireObject<KubeadmClusterArg
 export = async () => {
     const { endpoint, kubeconfig } = await KubeadmCluster.create("prod", {
         ...settings,
-        loadBalancer: machine("lb"),
+        loadBalancers: [machine("lb")],
         // To replace a machine, give it another name: the new one joins, and the old one leaves.
         masters: ["m1", "m2", "m3"].map(machine),
         workers: ["w1"].map(machine),

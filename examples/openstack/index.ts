@@ -45,7 +45,7 @@ export = async () => {
     const { kubeconfig } = await KubeadmCluster.create("prod", {
         kubernetesVersion: "1.37.2",
         ssh: { user },
-        loadBalancer: machine("lb"),
+        loadBalancers: [machine("lb")],
         // To replace a machine, give it another name: the new one joins, and the old one leaves.
         masters: ["m1", "m2", "m3"].map(machine),
         workers: ["w1", "w2"].map(machine),

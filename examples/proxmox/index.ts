@@ -49,7 +49,7 @@ export = async (): Promise<pulumi.Inputs> => {
         kubernetesVersion: "1.37.2",
         runner: "command",
         ssh: { user: "ops", hostKeys: "firstUse" },
-        loadBalancer: machine("lb", 10, 9000),
+        loadBalancers: [machine("lb", 10, 9000)],
         masters: [node("m1", 11), node("m2", 12), node("m3", 13)],
         workers: [node("w1", 21), node("w2", 22)],
     });

@@ -7,7 +7,7 @@ cluster = kubeadm_ha.Cluster(
     "prod",
     kubernetes_version="1.37.2",
     ssh={"user": "ops", "known_hosts": "./known_hosts"},
-    load_balancer={"host": "192.0.2.10"},
+    load_balancers=[{"name": "lb", "host": "192.0.2.10"}],
     masters=[{"name": f"m{number}", "host": f"192.0.2.1{number}"} for number in (1, 2, 3)],
     workers=[{"name": "w1", "host": "192.0.2.21"}],
 )

@@ -2,7 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { KubeadmCluster, type KubeadmClusterArgs } from "../../components";
 
 /** Settings that differ between the clusters; they are in the stack's configuration. */
-type Site = Pick<KubeadmClusterArgs, "loadBalancer" | "masters" | "workers">;
+type Site = Pick<KubeadmClusterArgs, "loadBalancers" | "masters" | "workers">;
 
 const config = new pulumi.Config();
 

@@ -7,7 +7,7 @@ resources:
     properties:
       kubernetesVersion: 1.37.2
       ssh: { user: ops, knownHosts: ./known_hosts }
-      loadBalancer: { host: 192.0.2.10 }
+      loadBalancers: [{ name: lb, host: 192.0.2.10 }]
       masters:
         - { name: m1, host: 192.0.2.11 }
         - { name: m2, host: 192.0.2.12 }

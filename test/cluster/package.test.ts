@@ -50,7 +50,7 @@ describe("program with machines and a cluster (examples/machines) @long", functi
 
     it("creates both in one run, and removes them in one", async () => {
         await cluster.lab.up(["lb"]); // which also creates the key for SSH
-        const { masters, ...settings } = cluster.config([], []);
+        const { masters, loadBalancer, ...settings } = cluster.config([], []);
         cluster.stack.configure({ cluster: { ...settings, protect: false } as ClusterConfig });
         cluster.stack.upOrThrow();
         await cluster.consistsOf(["m1", "m2", "m3"], ["w1"]);

@@ -34,7 +34,7 @@ const newResource = ({ type, name, inputs }) => {
 };
 const create = KubeadmCluster.create.bind(KubeadmCluster);
 KubeadmCluster.create = (name, args) => {
-    output([args.loadBalancer, ...args.masters, ...args.workers]).apply((hosts) => (plan.hosts = hosts));
+    output([...args.loadBalancers, ...args.masters, ...args.workers]).apply((hosts) => (plan.hosts = hosts));
     return create(name, args);
 };
 runtime.setAllConfig({ "example:publicKey": "ssh-ed25519 AAAA", "example:adminRange": "203.0.113.7/32" });

@@ -89,7 +89,7 @@ describe("a registry with its own CA, on a host that is prepared for kubeadm", f
             // The plugin's steps have the scripts on stdin. For `command` the program sends them, but not under mocks.
             runner: "plugin",
             ssh: { privateKeyFile: join(lab.folder, "id_ed25519"), knownHosts: join(lab.folder, "known_hosts") },
-            loadBalancer: undefined,
+            loadBalancers: undefined,
             endpoint: `${address}:6443`,
             masters: [{ name: "m1", host: address }],
             workers: [],

@@ -123,7 +123,7 @@ describe("init", function () {
             kubernetesVersion: "1.37.2",
             runner: "command",
             ssh: { user: "root", knownHosts: "./known_hosts", privateKeyFile: "~/.ssh/id_ed25519" },
-            loadBalancer: { name: "front", host: "127.0.0.1", port: 8443, ssh: { port: hosts.Front.port } },
+            loadBalancers: [{ name: "front", host: "127.0.0.1", port: 8443, ssh: { port: hosts.Front.port } }],
             masters: [entry("m1")],
             workers: [entry("w1")],
         });

@@ -3,7 +3,9 @@ import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import type { Command } from "commander";
+import { clusterConfig } from "../../config/schema/cluster";
 import { configTable } from "../../config/schema/configTable";
+import { jsonSchemaOf, schemaAt } from "../../config/schema/jsonSchema";
 import { scripts } from "../../package.json";
 import { pieces } from "../../toolchain/pieces";
 import { projectFolder } from "../../toolchain/projectState";
@@ -40,11 +42,17 @@ describe(`what the docs of ${release.version} show`, () => {
         assertKept(examples, 100);
     });
 
-    it("is in the table of settings", () => {
-        const present = firstColumn(configTable());
+    it("is a setting", () => {
+        const schema = jsonSchemaOf(clusterConfig);
+        const exists = (name: string): boolean => {
+            const [place, choice] = name.split("` = `");
+            const path = place.split(/\.|(?=\[\])/).map((part) => (part === "[]" ? 0 : part));
+            const setting = schemaAt(schema, path);
+            return choice ? configTable().includes(name) : setting !== undefined && !setting.not;
+        };
         const names = firstColumn(textOf("docs/configuration.md"));
         assertKept(
-            names.map((name) => ({ name, works: present.includes(name) })),
+            names.map((name) => ({ name, works: exists(name) })),
             200,
         );
     });

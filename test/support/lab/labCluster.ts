@@ -29,7 +29,7 @@ export class LabCluster {
     /** Configuration of the stack with these masters and workers. */
     config(masters: string[], workers: string[], changes: Partial<ClusterConfig> = {}): ClusterConfig {
         const file = readFileSync(join(projectFolder, "Pulumi.dev.yaml"), "utf8");
-        const dev = parse(file).config["kubeadm-ha:cluster"] as ClusterConfig;
+        const { loadBalancers: _, ...dev } = parse(file).config["kubeadm-ha:cluster"] as ClusterConfig;
         const labels = new Map(dev.workers?.map((worker) => [worker.name, worker.labels]));
         const at = (name: string) => ({ name, host: this.lab.host(name).address, labels: labels.get(name) ?? {} });
         return {

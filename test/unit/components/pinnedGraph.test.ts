@@ -1,3 +1,4 @@
+import { strict as assert } from "node:assert";
 import { execFileSync } from "node:child_process";
 import { runtime } from "@pulumi/pulumi";
 import { shortDigest } from "../../../components/hostFiles/shortDigest";
@@ -136,6 +137,11 @@ for (const runner of ["command", "plugin"]) {
         });
 
         it("of the usual cluster", () => assertGolden(`graphs/${runner}/usual.txt`, `${ofUsual.join("\n")}\n`));
+
+        it("is the same with its load balancer in a list", async () => {
+            const loadBalancers = [{ name: "lb", ...smallCluster().loadBalancer }];
+            assert.deepEqual(await graphOf({ runner, loadBalancer: undefined, loadBalancers }), ofUsual);
+        });
 
         for (const [name, changes] of Object.entries(variants)) {
             it(`differs from that as before: ${name}`, async () => {

@@ -68,7 +68,7 @@ describe("configuration errors", () => {
 
     it("name each setting that gives the cluster an endpoint", () => {
         const { message } = errorOf({ title: "no endpoint", cluster: smallCluster({ loadBalancer: undefined }) });
-        assert.match(message, /cluster.endpoint: is missing.*cluster.loadBalancer .*cluster.virtualIp /);
+        assert.match(message, /cluster.endpoint: is missing.*cluster.loadBalancers .*cluster.virtualIp /);
     });
 
     it("are reported for settings that are Pulumi outputs", () => {

@@ -61,7 +61,6 @@ describe("the configuration that init writes", () => {
         assert.throws(() => request({ endpoint: "a" }), /no master/);
         assert.throws(() => request({ master: ["a"] }), /--load-balancer.*--virtual-ip.*--endpoint/);
         assert.throws(() => request({ master: ["a"], loadBalancer: ["b", "c"] }), /Add --virtual-ip/);
-        assert.throws(() => request({ master: ["a"], loadBalancer: ["b"], virtualIp: "192.0.2.9" }), /needs two/);
         assert.throws(() => request({ master: ["a"], settings: "Pulumi.dev.yaml" }), /below kubeadm-ha:cluster/);
     });
 
@@ -108,10 +107,16 @@ describe("the configuration that init writes", () => {
             "edge",
         );
         assert.deepEqual(namesIn(config, hosts), ["m2", "m3", "cp.example", "m1", "w1", "w2", "lb1", "edge"]);
-        assert.deepEqual(written({ master: ["a"], loadBalancer: ["b"] }, "lb", "lb").config.loadBalancer, {
-            name: "lb1",
-            host: "b",
-        });
+        assert.deepEqual(written({ master: ["a"], loadBalancer: ["b"] }, "lb", "lb").config.loadBalancers, [
+            { name: "lb1", host: "b" },
+        ]);
+    });
+
+    it("has one load balancer in the list, with its own address only for a virtual IP address", () => {
+        const balancers = (more: Partial<InitOptions>) =>
+            written({ master: ["a"], loadBalancer: ["b"], ...more }).config.loadBalancers;
+        assert.deepEqual(balancers({}), [{ name: "lb", host: "b" }]);
+        assert.deepEqual(balancers({ virtualIp: "192.0.2.100" }), [{ name: "lb", host: "b", nodeIp: "192.0.2.2" }]);
     });
 
     it("adds the hosts of the settings to those of the flags", () => {
