@@ -1,7 +1,7 @@
 import { strict as assert } from "node:assert";
-import { readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { parse, stringify } from "yaml";
+import { stringify } from "yaml";
 import { HandMadeCluster, type HandMadeOptions } from "./handMade";
 import { cluster } from "./parts";
 
@@ -35,9 +35,7 @@ export function initFrom(hosts: Record<string, string[]> = {}): string {
         "--yes",
     );
     assert.ok(status <= 1, stdout + stderr);
-    cluster.settings = parse(readFileSync(join(stack.folder, `Pulumi.${stack.name}.yaml`), "utf8")).config[
-        "kubeadm-ha:cluster"
-    ];
+    cluster.settings = cluster.writtenSettings();
     cluster.change({});
     return stdout + stderr;
 }

@@ -68,10 +68,12 @@ export class UserCluster extends UpgradeCluster {
         await this.add(...members);
     }
 
-    /** What `init` has written into the stack file. */
+    /** What `init` has written into the stack file. A single load balancer is `loadBalancer`, which is what the tests replace. */
     writtenSettings(): ClusterConfig {
         const file = join(this.stack.folder, `Pulumi.${this.stack.name}.yaml`);
-        return parse(readFileSync(file, "utf8")).config["kubeadm-ha:cluster"];
+        const written = parse(readFileSync(file, "utf8")).config["kubeadm-ha:cluster"];
+        const { loadBalancers, ...rest } = written;
+        return loadBalancers?.length === 1 && !rest.virtualIp ? { ...rest, loadBalancer: loadBalancers[0] } : written;
     }
 
     /** Names the plugin in the project, and returns the setting that uses it. */
