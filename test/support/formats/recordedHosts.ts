@@ -11,7 +11,7 @@ import type { ClusterConfig } from "../../../config/schema/cluster";
 import { projectFolder } from "../../../toolchain/projectState";
 import { type Registered, registerWith } from "../engine/register";
 import { Cluster } from "../steps/cluster";
-import { addresses, bundles } from "../steps/configs";
+import { bundles } from "../steps/configs";
 import { stepUser } from "../steps/fileTree";
 import { inputIn, type Step } from "../steps/steps";
 import { formatsWith, type RecordedCluster, type RecordedFile, recordedCluster, recordedSnapshot } from "./fixtures";
@@ -31,11 +31,10 @@ export class RecordedHosts {
 
     constructor(private readonly format: string) {
         this.recorded = recordedCluster(format);
-        const { subnet, settings, time, hosts } = this.recorded;
-        const own = Object.entries(addresses).map(([name, address]) => [name, address.replace("192.0.2", subnet)]);
+        const { settings, time, hosts } = this.recorded;
         // The stand-ins take the load balancer's address for the endpoint.
-        const endpoint = settings.virtualIp && { lb: settings.virtualIp.address };
-        this.cluster = new Cluster({ ...Object.fromEntries(own), ...endpoint }, time);
+        const lb = settings.virtualIp?.address ?? settings.loadBalancer.host;
+        this.cluster = new Cluster({ lb, m1: settings.masters[0].host, w1: settings.workers[0].host }, time);
         this.settings = {
             // On mocks, the components see no state, and would give the defaults of a new cluster.
             encryption: false,
