@@ -1,4 +1,5 @@
 import { Command } from "commander";
+import { ensure, pulumiPieces } from "../toolchain/ensure";
 import { runMain } from "../toolchain/runMain";
 import { recordCluster } from "./support/formats/recordCluster";
 
@@ -8,6 +9,7 @@ runMain(async () => {
         .argument("<format>", "name of the fixtures, for example 0.2.0")
         .argument("<commit>", "for example b669bc3")
         .parse().args;
+    await ensure(...pulumiPieces, "bundle", "lab-rootfs");
     await recordCluster(format, commit);
     return 0;
 });

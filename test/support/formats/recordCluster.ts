@@ -9,6 +9,7 @@ import { clustersInState } from "../../../cli/stack/clusterInState";
 import { merge } from "../../../config/defaults/merge";
 import type { ClusterConfig } from "../../../config/schema/cluster";
 import type { Lab } from "../../../lab/lab";
+import { pieceFolder } from "../../../toolchain/locate";
 import { projectFolder } from "../../../toolchain/projectState";
 import { runIn } from "../engine/freshClone";
 import type { TestStack } from "../engine/stack";
@@ -78,7 +79,8 @@ function checkOut(commit: string, stack: TestStack): void {
     }
     runIn(projectFolder, "sh", "-c", 'git archive "$0" | tar -xC "$1"', commit, stack.folder);
     runIn(stack.folder, "npm", "ci", "--prefer-offline", "--no-audit", "--no-fund", "--ignore-scripts");
-    stack.paths = [join(stack.folder, "package")];
+    // On the PATH, today's plugin also serves a library that asks for an earlier patch release.
+    stack.paths = [join(stack.folder, "package"), pieceFolder("pulumi-resource-random")];
 }
 
 /** The commit's settings for the lab, and each feature that its reference lists and that costs no further host. */
