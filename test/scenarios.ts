@@ -122,6 +122,8 @@ export const scenarios: Record<string, string> = {
     package: "Programs with a Helm chart, with their own machines, and in other languages",
     ownProgram: "`status`, `cis`, `snapshot` and `recover` for one of two clusters in your own program",
     mistakes: "`--replace`, a run of an earlier version, and the way back from `pulumi destroy`",
+    recordedSnapshots:
+        "The oldest and the newest recorded snapshot, each with the state of its version, are restored from S3 on new hosts",
     simulatedSteps:
         "The steps of [the stories](../CONTRIBUTING.md#stories) do the same to Nodes, etcd's members and backends as the real ones",
     faults: "Four [faults](faults.md) while the cluster grows and shrinks",

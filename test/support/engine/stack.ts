@@ -107,8 +107,8 @@ export class TestStack {
     }
 
     /** Starts `pulumi up`. `hear` receives its output from stdout and stderr. */
-    startUp(hear: (words: string) => void): ChildProcess {
-        const [program, ...args] = this.engine(["up", ...unattended]);
+    startUp(hear: (words: string) => void, ...options: string[]): ChildProcess {
+        const [program, ...args] = this.engine(["up", ...unattended, ...options]);
         const engine = spawn(program, args, {
             cwd: this.programFolder,
             env: this.environment(),
@@ -121,12 +121,15 @@ export class TestStack {
     }
 
     /** Runs `pulumi up`. Calls `watch` with the complete output so far whenever there is more. */
-    async upWatched(watch: (said: string) => void = () => {}): Promise<Run> {
+    async upWatched(watch: (said: string) => void = () => {}, ...options: string[]): Promise<Run> {
         let output = "";
-        const engine = this.startUp((words) => {
-            output += words;
-            watch(output);
-        });
+        const engine = this.startUp(
+            (words) => {
+                output += words;
+                watch(output);
+            },
+            ...options,
+        );
         const [status] = await once(engine, "close");
         return { status: status ?? 1, output };
     }
@@ -219,6 +222,11 @@ export class TestStack {
         const [program, ...rest] = this.script(name, args);
         const run = spawnSync(program, rest, { env: this.environment(), encoding: "utf8" });
         return { ...run, status: run.status ?? 1 };
+    }
+
+    /** Like `command`, while this process goes on. */
+    commandWatched(name: string, ...args: string[]): Promise<Run> {
+        return this.interrupted(name, args, "", async () => {});
     }
 
     /** Command line of a script of package.json for this stack. */
