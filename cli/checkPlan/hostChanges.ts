@@ -51,7 +51,7 @@ function portChanges(part: Part): string[] {
 function fateOfNode(part: Part, { adoption, init }: ChangesElsewhere): string | undefined {
     const phrases: Record<NodeFate, string | undefined> = {
         joins: adoption ? "is adopted" : init && part.type === masterType ? "runs kubeadm init" : "joins the cluster",
-        leaves: `leaves the cluster: it is ${ofKinds(part, ["node", "leave"]).length > 0 ? "drained, then " : ""}wiped`,
+        leaves: `leaves the cluster: it is ${ofKinds(part, ["node"]).length > 0 ? "drained, then " : ""}wiped`,
         "is lost": "is marked lost: another host removes it from the cluster, and nothing runs on it",
         "was removed": removedEarlier,
         "is replaced": "has a replaced step, which its host repeats or refuses",

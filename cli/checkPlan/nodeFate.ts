@@ -28,7 +28,7 @@ export function nodeFate(part: Part): NodeFate {
         return "is lost";
     }
     const gone = ofKinds(part, kinds.membership).filter((resource) => !isKept(resource));
-    // A worker's component says nothing: in a state before version 0.3.0, a worker that has joined can lack it.
+    // A worker's component says nothing: a migration creates it for a worker that has joined.
     if (gone.length === 0 && (type === workerType || !component || isKept(component))) {
         const made = type === workerType ? ofKinds(part, ["join"])[0] : component;
         return made?.operation === "create" ? "joins" : "stays";

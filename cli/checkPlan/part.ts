@@ -1,5 +1,4 @@
 import { clusterType, externalEtcdType, loadBalancerType, pkiType } from "../../components/pulumi/clusterTypes";
-import { workerOf } from "../../components/pulumi/earlierStates";
 import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
 import { stepTypes } from "../../components/pulumi/pluginTypes";
 import { type Kind, kindOf } from "../../components/pulumi/resourceNames";
@@ -7,7 +6,7 @@ import type { PlannedResource } from "./plan";
 
 /** One part of a cluster that a plan changes: a node, an etcd member, the PKI, the initialization … */
 export interface Part {
-    /** Type of its component, or `workerType` for a worker. Undefined for resources outside a cluster. */
+    /** Type of its component. Undefined for resources outside a cluster. */
     type?: string;
     /** Name of the node, etcd member or load balancer: cluster and host. Undefined for other parts. */
     node?: string;
@@ -19,8 +18,7 @@ export interface Part {
 
 /**
  * Groups the changed resources of a plan into parts, nodes first. A plan lists changes only, so the part is read from
- * the resource itself: from the types in its URN, and for a node or an etcd member from its parent's name. A step
- * directly below the cluster belongs to a worker.
+ * the resource itself: from the types in its URN, and for a node or an etcd member from its parent's name.
  */
 export function partsOf(plan: PlannedResource[]): Part[] {
     const parts = new Map<string, Part>();
@@ -32,11 +30,9 @@ export function partsOf(plan: PlannedResource[]): Part[] {
         const cluster = types.indexOf(clusterType);
         const top = types[cluster + 1] === externalEtcdType && types[cluster + 2] === etcdMemberType ? 2 : 1;
         const below = cluster < 0 ? undefined : (types[cluster + top] ?? clusterType);
-        const isOwnStep = below !== undefined && stepTypes.includes(below);
-        const worker = isOwnStep ? workerOf(name) : undefined;
-        const type = worker ? workerType : isOwnStep ? clusterType : below;
+        const type = below !== undefined && stepTypes.includes(below) ? clusterType : below;
         const isComponent = below?.startsWith("kubeadm:index:") && types.length === cluster + top + 1;
-        const nodeName = worker ?? (isComponent ? name : parent);
+        const nodeName = isComponent ? name : parent;
         const node = isHostType(type) ? nodeName : undefined;
         const key = `${node ? 0 : 1} ${node ?? ""} ${type ?? ""}`;
         const part = parts.get(key) ?? { type, node, resources: [] };

@@ -1,6 +1,7 @@
 import { basename } from "node:path";
 import { z } from "zod";
 import { maintainedVersion, needsCheckpoints } from "../../components/hostFiles/maintainCommand";
+import { migrated } from "../../components/migrations/resources";
 import { clusterType, foundingType } from "../../components/pulumi/clusterTypes";
 import { stashType, stepTypes } from "../../components/pulumi/pluginTypes";
 import { attemptSuffix, probePrefix } from "../../components/pulumi/resourceNames";
@@ -125,11 +126,11 @@ export function readPlan(text: string): Plan {
     const lackingLogin = steps.filter(({ urn, newState }) => isCluster(urn) && newState?.inputs.missingLogin);
     // With --refresh, the plan begins with one such step for each resource.
     const resources = steps
+        .map((step) => migrated({ ...step, parent: (step.newState ?? step.oldState)?.parent }))
         .filter(({ op, urn }) => op !== "refresh" && !isBookkeeping(urn))
-        .filter((step) => step.op !== "update" || !lackingLogin.includes(step))
-        .map(({ op, urn, oldState, newState, diffReasons }) => {
+        .filter(({ op, urn }) => op !== "update" || !lackingLogin.some((cluster) => cluster.urn === urn))
+        .map(({ op, urn, parent, oldState, newState, diffReasons }) => {
             const { types, name } = partsOfUrn(urn);
-            const parent = (newState ?? oldState)?.parent;
             // The files of a Command are in the record of its attempt.
             const attempt = attempts.get(name + attemptSuffix);
             const changes = changesOf(
@@ -192,7 +193,7 @@ function isBookkeeping(urn: string): boolean {
         types.includes(stashType) &&
         (name.endsWith(attemptSuffix) ||
             name.startsWith(probePrefix) ||
-            /-((changes|drains)(-ended)?|masters-ready|taints-applied|unreachable)$/.test(name))
+            /-(changes(-ended)?|masters-ready|taints-applied|unreachable)$/.test(name))
     );
 }
 

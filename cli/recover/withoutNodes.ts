@@ -1,5 +1,5 @@
+import { migratedState } from "../../components/migrations/resources";
 import { clusterType, loadBalancerType, manifestType, pkiType } from "../../components/pulumi/clusterTypes";
-import { workerKindsBelowCluster } from "../../components/pulumi/earlierStates";
 import { nameInUrn } from "../../components/pulumi/nameInUrn";
 import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
 import { stashType, stepTypes } from "../../components/pulumi/pluginTypes";
@@ -85,7 +85,7 @@ function isOfNodes(
         }
         return [masterType, workerType, etcdMemberType, loadBalancerType].includes(parentType)
             ? nameInUrn(parent) === (parentType === loadBalancerType ? `${node}-lb` : node)
-            : kindOf(nameInUrn(urn), node, [...workerKindsBelowCluster, ...kinds.outside]);
+            : kindOf(nameInUrn(urn), node, kinds.outside);
     });
 }
 
@@ -97,16 +97,15 @@ function without(
 ): string {
     const state = JSON.parse(exported) as { deployment: { resources: Resource[] } };
     const { resources } = state.deployment;
-    const byUrn = new Map(resources.map((one) => [one.urn, one]));
+    const present = migratedState(resources);
+    const byUrn = new Map(present.map((one) => [one.urn, one]));
     const isInCluster = ({ parent = "" }: Resource): boolean => {
         const above = byUrn.get(parent);
         return above !== undefined && (above.type === clusterType ? nameInUrn(parent) === cluster : isInCluster(above));
     };
-    const dropped = new Set(
-        resources
-            .filter((one) => isInCluster(one) && isDropped(one, byUrn.get(one.parent ?? "")?.type ?? ""))
-            .map(({ urn }) => urn),
-    );
+    const goes = (one: Resource): boolean =>
+        isInCluster(one) && isDropped(one, byUrn.get(one.parent ?? "")?.type ?? "");
+    const dropped = new Set(resources.filter((_, index) => goes(present[index])).map(({ urn }) => urn));
     // Without its join, the guard of a machine could never be deleted.
     for (const { urn, deletedWith = "" } of resources) {
         if (urn.endsWith("-machine-guard") && dropped.has(deletedWith)) {

@@ -3,6 +3,7 @@ import { type AppliedConfig, recordIn } from "../../components/cluster/clusterRe
 import { snapshotKeyName } from "../../components/etcd/snapshotStore";
 import { ageKey } from "../../components/hostFiles/ageKey";
 import type { MachineRecord } from "../../components/machines/machineRecord";
+import { migratedState } from "../../components/migrations/resources";
 import type { PauseRecord } from "../../components/nodes/pauseRecord";
 import {
     adoptionType,
@@ -11,10 +12,8 @@ import {
     foundingType,
     loadBalancerType,
 } from "../../components/pulumi/clusterTypes";
-import { workerOf } from "../../components/pulumi/earlierStates";
 import { nameInUrn } from "../../components/pulumi/nameInUrn";
 import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
-import { stepTypes } from "../../components/pulumi/pluginTypes";
 import { type Kind, kindOf, resourceName } from "../../components/pulumi/resourceNames";
 import { type Elevation, elevationOf } from "../../components/ssh/sudo";
 import { snapshots } from "../../config/schema/snapshots";
@@ -91,8 +90,10 @@ interface Resource {
  * @throws RunError if a newer version has written it
  */
 export function clustersInState(exported: string): ClusterInState[] {
-    const { resources = [] } = (JSON.parse(exported) as { deployment: { resources?: Resource[] } }).deployment;
-    const childrenOf = (urn: string) => resources.filter(({ parent }) => parent === urn);
+    const { deployment } = JSON.parse(exported) as { deployment: { resources?: Resource[] } };
+    const resources: Resource[] = migratedState(deployment.resources ?? []);
+    const children = Map.groupBy(resources, ({ parent }) => parent);
+    const childrenOf = (urn: string): Resource[] => children.get(urn) ?? [];
     const hasStep = (part: Resource, step: Kind) =>
         childrenOf(part.urn).some(({ urn }) => kindOf(nameInUrn(urn), nameInUrn(part.urn), [step]));
     return resources
@@ -117,6 +118,7 @@ export function clustersInState(exported: string): ClusterInState[] {
                 return found && withId(found);
             };
             const masters = parts.filter((part) => part.type === masterType && hasStep(part, "join"));
+            const workers = parts.filter(({ type }) => type === workerType);
             const loadBalancers = parts.filter(({ type }) => type === loadBalancerType);
             const external = parts.find(({ type }) => type === externalEtcdType);
             const members = external && childrenOf(external.urn).filter(({ type }) => type === etcdMemberType);
@@ -147,7 +149,7 @@ export function clustersInState(exported: string): ClusterInState[] {
                 ...(parts.some((part) => hasStep(part, "check-etcd")) && { hasExternalEtcd: true }),
                 name: cluster,
                 masters: ofMasters,
-                workers: workersOf(cluster, urn, resources).map(withId).sort(byName),
+                workers: workers.flatMap((part) => host(part, "host") ?? []).sort(byName),
                 loadBalancers: loadBalancers.flatMap((part) => host(part, "install-load-balancer") ?? []).sort(byName),
                 etcdHosts: members?.flatMap((member) => host(member, "reset") ?? []).sort(byName) ?? ofMasters,
             };
@@ -217,14 +219,6 @@ function labelsOf(resources: Resource[]): [node: string, patch: LabelPatch][] {
             const metadata = revealed(inputs?.metadata) as { name: string };
             return [metadata.name, { fieldManager: String(revealed(outputs?.__fieldManager)), metadata }];
         });
-}
-
-/** In a state before version 0.3.0, a worker can lack its component. */
-function workersOf(cluster: string, parent: string, resources: Resource[]): HostInState[] {
-    const groups = resources.filter((one) => one.parent === parent && one.type === workerType).map(({ urn }) => urn);
-    const steps = resources.filter((one) => one.parent && [parent, ...groups].includes(one.parent));
-    const nodes = steps.flatMap(({ urn, type }) => (stepTypes.includes(type) && workerOf(nameInUrn(urn))) || []);
-    return [...new Set(nodes)].flatMap((node) => hostOf(cluster, node.slice(cluster.length + 1), steps, "host") ?? []);
 }
 
 /** @param step name of a step on the host that is in every state, with a command for its deletion */

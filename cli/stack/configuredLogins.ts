@@ -33,13 +33,3 @@ export async function addConfiguredLogins(clusters: ClusterInState[], settings: 
         }
     }
 }
-
-/** A state of version 0.6.0 or earlier lacks this secret. An own program has it under the name of its project. */
-export function addConfiguredS3Secret(clusters: ClusterInState[], settings: Record<string, string>): void {
-    const [, secret] = Object.entries(settings).find(([key]) => key.endsWith(":s3SecretAccessKey")) ?? [];
-    for (const { bucket } of clusters) {
-        if (bucket) {
-            bucket.secretAccessKey ??= secret;
-        }
-    }
-}

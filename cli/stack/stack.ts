@@ -1,9 +1,10 @@
 import { format } from "node:util";
+import { addMissingS3Secret } from "../../components/migrations/4-s3Secret";
 import { possibleSecrets, secretsInStackFile } from "../../config/clusterSecrets";
 import { masked, rememberSecrets } from "../../config/validation/secrets";
 import { type ClusterHosts, clusterKey, hostsInState, hostsOfStack } from "./clusterHosts";
 import { type ClusterInState, clustersInState } from "./clusterInState";
-import { addConfiguredLogins, addConfiguredS3Secret } from "./configuredLogins";
+import { addConfiguredLogins } from "./configuredLogins";
 import { clearInterruptedRun } from "./interruptedRun";
 import { pulumiOutput, pulumiSync } from "./pulumiSync";
 
@@ -105,7 +106,7 @@ export class Stack {
         const clusters = this.clustersInState();
         try {
             const settings = this.readSettings();
-            addConfiguredS3Secret(clusters, settings);
+            addMissingS3Secret(clusters, settings);
             await addConfiguredLogins(clusters, settings);
         } catch (error) {
             say(

@@ -6,20 +6,14 @@ import type { ClusterPlan } from "../../config/clusterPlan";
 import type { Tree } from "../../config/files/tree";
 import { hasPolicyAgent } from "../../config/networkAddons";
 import type { Machine } from "../machines/machine";
+import { lacksAttempt } from "../migrations/3-records";
 import { addonsType } from "../pulumi/clusterTypes";
 import { withSecretsMarked } from "../pulumi/keepSecret";
 import { ProgramWork } from "../pulumi/programWork";
 import { resolved } from "../pulumi/resolved";
 import type { AnyMaster } from "../ssh/anyMaster";
 import { type Chart, defaultNamespace, installChart } from "./chart";
-import {
-    abandonedInstalls,
-    attemptOf,
-    type ChartAttempt,
-    hasSucceeded,
-    lacksAttempt,
-    reversalsOf,
-} from "./chartAttempts";
+import { abandonedInstalls, attemptOf, type ChartAttempt, hasSucceeded, reversalsOf } from "./chartAttempts";
 import { addonValues } from "./chartValues";
 import { cilium } from "./cilium";
 import { droppedData } from "./droppedData";
@@ -238,7 +232,7 @@ export class Addons extends pulumi.ComponentResource {
         const options = { ...this.optionsAfter(after), hooks: guard?.hooks(this) };
         const release = installChart(`${this.name}-${name}`, chart, options, {
             attemptName: `${this.name}-${attemptOf(name)}`,
-            lacksAttempt: async () => lacksAttempt(await this.inState(), name),
+            lacksAttempt: async () => lacksAttempt(await this.inState(), name, attemptOf(name)),
             reversals: async (digest) => reversalsOf(await this.inState(), name, digest),
             beforeHelm,
             hadNullsAllowed: (attempt) =>

@@ -27,12 +27,6 @@ export function hasSucceeded(
     return previous.some(({ name, outputs }) => name === chart && outputs.input === successOf(attempt));
 }
 
-/** Versions before 0.5.0 have installed charts without recording an attempt. */
-export function lacksAttempt(previous: AddonResource[], chart: string): boolean {
-    const names = previous.map(({ name }) => name);
-    return names.includes(chart) && !names.includes(attemptOf(chart));
-}
-
 /** @param digest undefined if a preview does not know it */
 export function reversalsOf(previous: AddonResource[], chart: string, digest: string | undefined): number {
     const last = inputOf(previous.find(({ name }) => name === attemptOf(chart)));

@@ -129,7 +129,7 @@ async function withOptions(
         const ofNew = foreign ? `${foreign.includes(object)}` : unknownText;
         const mark = former ? retainMarkOf(former) : ofNew;
         const annotations = {
-            // Like `kubectl apply`, it takes fields over, also from an interrupted run. Objects of earlier versions stay as they
+            // Like `kubectl apply`, it takes fields over, also from an interrupted run. Objects without the mark stay as they
             // are: applying them again would undo changes by hand.
             ...(mark && { [retainAnnotation]: isShared ? "true" : mark, "pulumi.com/patchForce": "true" }),
             // With a new manager for each creation, a field that is removed later would stay.

@@ -60,7 +60,7 @@ export function retainMarkOf(resource: AddonResource): string | undefined {
     return mark ?? (hasManager(resource, /^kubeadm$/) ? "true" : undefined);
 }
 
-/** For objects without the annotation, such as those that versions up to 0.3.0 have applied. */
+/** For objects without the annotation. */
 export function hasOtherCreator(resource: AddonResource): boolean {
     return hasManager(resource, /^(helm|pulumi-resource-kubernetes|kubectl(-create|-replace|-client-side-apply)?)$/);
 }

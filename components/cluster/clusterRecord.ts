@@ -2,12 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ClusterConfig } from "../../config/schema/cluster";
 import type { SettingsRecord } from "../../config/settingChanges";
 import type { Secret } from "../../config/validation/secrets";
-
-/**
- * Each release has a higher one than those before it, which lack its guards and so must refuse its states.
- * test/unit/components/stateFormat.test.ts checks that.
- */
-export const stateFormat = 4;
+import { stateFormat } from "../migrations/format";
 
 /** What the state keeps about a cluster, as the output `record` of its component. */
 export interface ClusterRecord {

@@ -11,9 +11,9 @@ import type { BroughtKeys } from "../hostFiles/encryptionConfiguration";
 import type { Role } from "../hostFiles/hostSettings";
 import { maintainedVersion } from "../hostFiles/maintainCommand";
 import type { MachineRecord } from "../machines/machineRecord";
+import { migrated } from "../migrations/resources";
 import type { Foundations, PauseRecord } from "../nodes/pauseRecord";
 import { addonsType, adoptionType, clusterType, loadBalancerType } from "../pulumi/clusterTypes";
-import { formerChangeRecord } from "../pulumi/earlierStates";
 import { revealed } from "../pulumi/markedSecrets";
 import { etcdMemberType, masterType } from "../pulumi/nodeTypes";
 import { stashType, stepTypes } from "../pulumi/pluginTypes";
@@ -124,7 +124,7 @@ interface Resource extends Urn {
     outputs: Record<string, unknown>;
 }
 
-/** By the type of a step's parent. Any other is that of a worker, which lacks its component in states before 0.3.0. */
+/** By the type of a step's parent. Any other is that of a worker. */
 const roles: Record<string, Role> = {
     [masterType]: "master",
     [etcdMemberType]: "etcd",
@@ -162,8 +162,8 @@ export function previousCluster(state: ResourceOutputs, cluster: string, id?: st
             attempt: 0,
             leaving: [],
             hosts: {},
-            ...((stashed("changes") ?? stashed(formerChangeRecord)) as object),
-            ended: Number(stashed("changes-ended") ?? stashed(`${formerChangeRecord}-ended`) ?? 0),
+            ...(stashed("changes") as object),
+            ended: Number(stashed("changes-ended") ?? 0),
         },
         paused: new Map(
             [...stashes.keys()]
@@ -291,7 +291,7 @@ function findCluster(
     id?: string,
 ): { outputs: Resource["outputs"]; resources: Resource[] } {
     const all = Object.entries(state)
-        .map(([urn, resource]) => ({ ...parseUrn(urn), urn, outputs: resource?.outputs ?? {} }))
+        .map(([urn, resource]) => ({ ...parseUrn(migrated({ urn }).urn), urn, outputs: resource?.outputs ?? {} }))
         .filter(({ types }) => types.includes(clusterType));
     const own =
         all.find(({ outputs }) => id !== undefined && outputs.result === id)?.name.replace(/-id$/, "") ?? cluster;

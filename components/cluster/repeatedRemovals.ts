@@ -1,4 +1,5 @@
 import type { LostHostPlan } from "../../config/clusterPlan";
+import { mayHaveStaleDeletes } from "../migrations/2-steps";
 import { revealed } from "../pulumi/markedSecrets";
 import { kinds, stepResource } from "../pulumi/resourceNames";
 import { deletesOn } from "../pulumi/steps";
@@ -14,12 +15,9 @@ export function repeatedRemovals(host: LostHostPlan, previous: PreviousCluster):
     return Number(saved ?? 0) + Number(hasReturned(host, previous));
 }
 
-/**
- * A run with `lost: true` takes the `delete` commands from the host's steps, and only a run without it gives them back. Version
- * 0.1.0 left them in place, so a state counts only if a later version has recorded a change in it.
- */
+/** A run with `lost: true` takes the `delete` commands from the host's steps, and only a run without it gives them back. */
 function hasReturned({ name, role }: LostHostPlan, { outputs, changes }: PreviousCluster): boolean {
     const wasRemoved = kinds.removal.some((step) => outputs.has(stepResource(name, step)));
     const hasDeletes = deletesOn(role).some((step) => outputs.get(stepResource(name, step))?.delete);
-    return wasRemoved && hasDeletes && changes.attempt > 0;
+    return wasRemoved && hasDeletes && !mayHaveStaleDeletes(changes);
 }

@@ -6,7 +6,7 @@ export function maintainedVersion(command: string | undefined): string | undefin
     return /^\d+\.\d+\.\d+(-rc\.\d+)?\b/.exec(version)?.[0];
 }
 
-/** Whether the node is drained for new checkpoints of kubelet. The commands of earlier releases lack the last digest. */
+/** Whether the node is drained for new checkpoints of kubelet. */
 export function needsCheckpoints(formerCommand: string | undefined, command: string | undefined): boolean {
     const [, formerSettings, formerCheckpoints] = storedArguments("node", formerCommand);
     const [, settings, checkpoints] = storedArguments("node", command);

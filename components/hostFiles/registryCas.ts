@@ -14,7 +14,7 @@ export function registryCaSettings({ registryCas }: ClusterPlan): Record<string,
 
 /**
  * Nothing reads this file. A change makes the step run that configures containerd on an existing host. A cluster without
- * such CAs has it, too, so that the hosts of version 0.4.0 and earlier get their `config_path`.
+ * such CAs has it, too, because that step also sets `config_path`.
  */
 export function registryCasDigest(plan: ClusterPlan): DeliveredFile {
     return listFile("registries", [shortDigest(JSON.stringify(registryCaSettings(plan)))]);

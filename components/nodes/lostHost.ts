@@ -4,7 +4,6 @@ import { nodeAddress } from "../../config/schema/nodeAddress";
 import type { DeliveredFile } from "../hostFiles/delivery";
 import { shellSettings } from "../hostFiles/hostSettings";
 import { Bookkeeping } from "../pulumi/bookkeeping";
-import { formerIdentity } from "../pulumi/earlierStates";
 import { componentTypes } from "../pulumi/nodeTypes";
 import { holdResource, resourceName, stepResource } from "../pulumi/resourceNames";
 import { deletesOn, type HostStepName, type Role, steps } from "../pulumi/steps";
@@ -97,12 +96,10 @@ export function keepStepsOfLostHost(
     { cluster, host, role, runner, several }: LostStepsArgs,
     opts: Pick<pulumi.CustomResourceOptions, "parent" | "dependsOn">,
 ): void {
-    const node = `${cluster}-${host}`;
     for (const name of deletesOn(role)) {
         const { hold, deletesFailed } = steps[name];
         for (const resource of (several?.[name] ?? [stepResource(host, name)]).map((end) => `${cluster}-${end}`)) {
-            const aliases = formerIdentity(role, node, name);
-            keepWithoutCommands(resource, host, { ...opts, aliases, deletesFailed }, runner);
+            keepWithoutCommands(resource, host, { ...opts, deletesFailed }, runner);
             const held = holdResource(cluster, host, resource, hold);
             if (held) {
                 keepWithoutCommands(held, host, opts, runner);

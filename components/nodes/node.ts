@@ -13,9 +13,7 @@ import { packagesDigest } from "../hostFiles/packagesDigest";
 import { patchFiles } from "../hostFiles/patches";
 import { registryCasDigest } from "../hostFiles/registryCas";
 import { shortDigest } from "../hostFiles/shortDigest";
-import { formerIdentity } from "../pulumi/earlierStates";
 import { componentTypes } from "../pulumi/nodeTypes";
-import type { HostStepName } from "../pulumi/steps";
 import type { Host, StepInputs } from "../ssh/host";
 import type { HostStep } from "../ssh/hostStep";
 import type { ClusterContext } from "./clusterContext";
@@ -87,7 +85,7 @@ export abstract class ClusterNode extends NodeComponent {
             ...own,
             ...patchFiles(plan, host, this.role),
         ]);
-        return this.host.register("host", { files }, this.optionsOf("host"));
+        return this.host.register("host", { files }, { parent: this });
     }
 
     /**
@@ -150,7 +148,7 @@ export abstract class ClusterNode extends NodeComponent {
         const earlier = [initialized, this.prepared, ...gates.behind(after)];
         const node = waits.around("upgrade", this.config.name, earlier, (dependsOn) =>
             // A replacement must begin with the delete, which the host refuses.
-            this.host.register("node", inputs, { ...this.optionsOf("node"), dependsOn, deleteBeforeReplace: true }),
+            this.host.register("node", inputs, { parent: this, dependsOn, deleteBeforeReplace: true }),
         );
         gates.after(this.config.name, node);
         return node;
@@ -200,11 +198,6 @@ export abstract class ClusterNode extends NodeComponent {
         return pulumi
             .all([this.kind.actsAs, files])
             .apply(([identity, more]) => [...identity, drainSettings(drain), ...more]);
-    }
-
-    private optionsOf(step: HostStepName): pulumi.CustomResourceOptions {
-        const { cluster, host } = this.args;
-        return { parent: this, aliases: formerIdentity(this.role, `${cluster}-${host.name}`, step) };
     }
 }
 

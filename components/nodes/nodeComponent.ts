@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { stepsMovedFrom } from "../pulumi/earlierStates";
+import { stepsMovedFrom } from "../migrations/2-workers";
 import { workerType } from "../pulumi/nodeTypes";
 
 /** Groups the resources of one host. */

@@ -7,6 +7,7 @@ import { readText } from "../../config/files/readText";
 import type { ExternalCaConfig } from "../../config/schema/cluster";
 import { validityHours } from "../../config/validation/certificateValidity";
 import { undeliver } from "../hostFiles/delivery";
+import { keptPki } from "../migrations/2-steps";
 import { irreplaceable } from "../pulumi/irreplaceable";
 import { isMocked, placeholder } from "../pulumi/mocks";
 import type { Host } from "../ssh/host";
@@ -161,8 +162,7 @@ export interface ImportedPki {
 
 /**
  * The PKI of an adopted cluster. It is read from a master once, then the state contains it. The resource that contains
- * it has no command, so no update can run anything or lose the PKI. In states of earlier versions, this resource read
- * the PKI itself and has it as its stdout.
+ * it has no command, so no update can run anything or lose the PKI.
  */
 export function adoptedPki(name: string, from: PkiImport | ImportedPki, opts: pulumi.CustomResourceOptions): PkiSource {
     const seal = new Seal(`${name}-source-seal`, opts);
@@ -179,7 +179,7 @@ export function adoptedPki(name: string, from: PkiImport | ImportedPki, opts: pu
         { connection: { host: "none: this runs nothing" }, stdin: pulumi.secret(read) },
         { ...opts, additionalSecretOutputs: ["stdout"], ignoreChanges: ["stdin"] },
     );
-    const sealed = pulumi.all([kept.stdout, kept.stdin]).apply(([stdout, stdin]) => stdout || (stdin ?? ""));
+    const sealed = pulumi.all([kept.stdout, kept.stdin]).apply(([stdout, stdin]) => keptPki(stdout, stdin));
     const files = seal.open(sealed).apply(undeliver);
     const secret = (file: string) =>
         files.apply((contents) => contents[file] ?? (isMocked() ? placeholder : undefined));

@@ -1,4 +1,3 @@
-import { formerMembershipKind } from "./earlierStates";
 import {
     type ClusterStepName,
     clusterSteps,
@@ -14,28 +13,19 @@ import {
 const records = ["machine", "machine-ids", "machine-guard", "paused", "removals"] as const;
 
 /** The resources of a host are called CLUSTER-HOST-KIND. */
-export type Kind =
-    | HostStepName
-    | "hold"
-    | "leave-hold"
-    | `${HostStepName}-hold`
-    | (typeof records)[number]
-    | typeof formerMembershipKind;
+export type Kind = HostStepName | "hold" | "leave-hold" | `${HostStepName}-hold` | (typeof records)[number];
 
 /** Groups of kinds, for code that reads a state or a plan. */
 export const kinds = {
-    all: [...withHolds(hostStepsWhere(({ insteadOf }) => !insteadOf)), ...records, formerMembershipKind],
+    all: [...withHolds(hostStepsWhere(({ insteadOf }) => !insteadOf)), ...records],
     /** Every host has one of these. */
     first: hostStepsWhere(({ deliversScripts, update }) => deliversScripts && update !== undefined),
     /** A host has joined if it has one. */
     joins: hostStepsWhere(({ joins }) => joins),
     /** Deleting one takes a node or an etcd member out of the cluster, or wipes it. */
-    membership: [
-        ...hostStepsWhere(({ on, joins, hold }) => joins || (hold !== undefined && !on.includes("load-balancer"))),
-        formerMembershipKind,
-    ],
+    membership: hostStepsWhere(({ on, joins, hold }) => joins || (hold !== undefined && !on.includes("load-balancer"))),
     /** Their deletes are the first that connect to a node or an etcd member that leaves. */
-    leaving: [...withHolds(hostStepsWhere(({ hold }) => hold === "leave-hold")), formerMembershipKind],
+    leaving: withHolds(hostStepsWhere(({ hold }) => hold === "leave-hold")),
     /** Creating one lets another host remove this one. */
     removal: hostStepsWhere(({ removesHost }) => removesHost),
     /** Of a node or an etcd member, but not in its component. */
@@ -54,12 +44,12 @@ function holdOf(name: HostStepName): Kind | undefined {
 /** The step of a kind. A hold has the options of its step. */
 export function stepOfKind(kind: Kind): Step | undefined {
     const names = Object.keys(hostSteps) as HostStepName[];
-    const name = kind === formerMembershipKind ? "node" : names.find((one) => one === kind || holdOf(one) === kind);
+    const name = names.find((one) => one === kind || holdOf(one) === kind);
     return name && steps[name];
 }
 
 /** In a node, a later one depends on the earlier ones. */
-const orderInNode: Kind[] = ["host", "reset", "hold", "node", formerMembershipKind, "leave-hold", "join"];
+const orderInNode: Kind[] = ["host", "reset", "hold", "node", "leave-hold", "join"];
 
 /** The place of a node's resource in the order of their dependencies. After the join come undos, other steps, and their holds. */
 export function rankInNode(kind: Kind, name: string): number {

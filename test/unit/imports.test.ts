@@ -20,6 +20,7 @@ const order = [
     ["components/pki", "components/machines", "components/workloads"],
     ["components/ssh"],
     ["components/hostFiles"],
+    ["components/migrations"],
     ["components/pulumi", "config/ssh"],
     ["config"],
     ["config/validation"],

@@ -4,11 +4,12 @@ import { unknownValue } from "@pulumi/pulumi/runtime/rpc";
 import type { ClusterPlan } from "../../../config/clusterPlan";
 import { changeMistakes, changeWarnings, type SettingsRecord, settingsRecord } from "../../../config/settingChanges";
 import { ConfigError } from "../../../config/validation/configError";
+import { stateFormat } from "../../migrations/format";
 import { irreplaceableOutput } from "../../pulumi/irreplaceable";
 import { nameInUrn } from "../../pulumi/nameInUrn";
 import { resolved } from "../../pulumi/resolved";
 import type { ResourceOutputs } from "../../pulumi/state";
-import { type ClusterRecord, stateFormat } from "../clusterRecord";
+import type { ClusterRecord } from "../clusterRecord";
 import type { LastState, Run } from "../run";
 import { upgradedFrom } from "./rollback";
 
@@ -66,7 +67,7 @@ async function fingerprintOf(
     const outputs = resource as unknown as Record<string, pulumi.Output<string>>;
     const [urn, id, value] = await Promise.all([outputs.urn, outputs.id, outputs[property]].map(resolved));
     const name = nameInUrn(urn);
-    // States before version 0.3.0 have no record.
+    // A cluster has no record until a run has passed its checks.
     const former = record?.fingerprints[name] ?? digestOf(state[urn]?.outputs?.[property]);
     // The preview of an update knows the resource's id, but may not know its outputs.
     return { name, former, present: digestOf(value) ?? (id ? former : undefined) };

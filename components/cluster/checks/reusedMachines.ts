@@ -2,7 +2,7 @@ import type { ClusterPlan } from "../../../config/clusterPlan";
 import { hostAndPortOf } from "../../../config/schema/formats";
 import { sshEndpoints } from "../../../config/ssh/sshEndpoint";
 import { hasNewInstance, type MachineFacts, type MachineRecord } from "../../machines/machineRecord";
-import { wereOnlyOf } from "../../pulumi/earlierStates";
+import { wereOnlyOf } from "../../migrations/3-records";
 import { leavingHosts, type PreviousCluster } from "../previousCluster";
 
 /** Returns a sentence for each host whose machine would be changed, or become another node, before the host has left. */

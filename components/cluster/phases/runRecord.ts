@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
+import { changeRecordAliases } from "../../migrations/3-records";
 import { Bookkeeping } from "../../pulumi/bookkeeping";
-import { formerChangeRecord } from "../../pulumi/earlierStates";
 import { unknownText } from "../../ssh/projectFiles";
 import type { ChangeRecord } from "../previousCluster";
 import type { Run } from "../run";
@@ -53,7 +53,7 @@ export class RunRecord {
         const { inputs, cluster } = this.run;
         // A saved plan must allow what the run finds: it knows more inputs than its preview.
         const input = this.isNew && pulumi.runtime.isDryRun() ? unknownText : value;
-        const aliases = [{ name: `${inputs.name}-${formerChangeRecord}${suffix}` }];
-        return new Bookkeeping(`${inputs.name}-changes${suffix}`, { input }, { parent: cluster, aliases });
+        const name = `${inputs.name}-changes${suffix}`;
+        return new Bookkeeping(name, { input }, { parent: cluster, aliases: changeRecordAliases(name) });
     }
 }

@@ -114,7 +114,7 @@ describe("CI check of a plan", () => {
     });
 
     it("refuses to delete or replace a step of a master, and refuses unknown operations on it", () => {
-        for (const name of ["host", "join", "node", "leave", "reset"]) {
+        for (const name of ["host", "join", "node", "reset"]) {
             for (const op of ["delete", "replace", "delete-replaced", "discard", "something-new"]) {
                 assert.equal(judge(step(op, name)).passes, false, `${op} ${name}`);
             }
@@ -166,8 +166,8 @@ describe("CI check of a plan", () => {
 
     it("passes steps that are dropped from the state, unless some of them would run", () => {
         const retained = { retainOnDelete: true };
-        assert.ok(judge(step("delete", "leave", retained), step("delete", "reset", retained)).passes);
-        assert.equal(judge(step("delete", "leave"), step("delete", "reset", retained)).passes, false);
+        assert.ok(judge(step("delete", "node", retained), step("delete", "reset", retained)).passes);
+        assert.equal(judge(step("delete", "node"), step("delete", "reset", retained)).passes, false);
     });
 
     it("refuses to turn a master into a worker", () => {

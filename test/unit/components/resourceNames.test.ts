@@ -77,7 +77,7 @@ describe("names of a host's resources", () => {
         const found = names.map((name) => kindOf(name, nodeOf(name)));
         assert.deepEqual(
             kinds.all.filter((kind) => !found.includes(kind)),
-            ["forget-former", "rejoin", "machine-ids", "machine-guard", "paused", "removals", "leave"],
+            ["forget-former", "rejoin", "machine-ids", "machine-guard", "paused", "removals"],
         );
     });
 

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
 import { clustersInState } from "../../../cli/stack/clusterInState";
-import { stateFormat } from "../../../components/cluster/clusterRecord";
+import { stateFormat } from "../../../components/migrations/format";
 import { clusterType } from "../../../components/pulumi/clusterTypes";
 import { compare } from "../../../config/upgradePolicy";
 import { version } from "../../../package.json";
@@ -23,7 +23,7 @@ describe("the format of the state", () => {
             .filter((release) => compare(release, version) < 0)
             .sort(compare)
             .at(-1);
-        assert.ok(formatOf(before) > 0 && stateFormat > formatOf(before), "raise stateFormat in clusterRecord.ts");
+        assert.ok(formatOf(before) > 0 && stateFormat > formatOf(before), "raise stateFormat in format.ts");
     });
 
     it("keeps the commands from using the state of a later release", () => {

@@ -42,15 +42,7 @@ describe("the table of steps", () => {
     });
 
     it("counts only a host's own life as its membership, so that check-plan takes no other delete for a removal", () => {
-        assert.deepEqual([...kinds.membership].sort(), [
-            "host",
-            "join",
-            "join-etcd",
-            "leave",
-            "leave-etcd",
-            "node",
-            "reset",
-        ]);
+        assert.deepEqual([...kinds.membership].sort(), ["host", "join", "join-etcd", "leave-etcd", "node", "reset"]);
     });
 
     it("has the same holds of whole hosts as note_configured_host", () => {

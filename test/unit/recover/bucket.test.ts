@@ -4,8 +4,8 @@ import { forgetLostCluster } from "../../../cli/recover/allLost";
 import { restorableInWords } from "../../../cli/recover/restorable";
 import { run } from "../../../cli/snapshot/main";
 import { clustersInState } from "../../../cli/stack/clusterInState";
-import { addConfiguredS3Secret } from "../../../cli/stack/configuredLogins";
 import type { Stack } from "../../../cli/stack/stack";
+import { addMissingS3Secret } from "../../../components/migrations/4-s3Secret";
 import { clusterType } from "../../../components/pulumi/clusterTypes";
 import { S3StandIn, s3Error } from "../../support/s3StandIn";
 
@@ -98,7 +98,7 @@ describe("the bucket, with all masters dead", () => {
             outputs: { applied: { config: { snapshots: { s3 } } }, ...(name === "one" && { s3SecretAccessKey: "1" }) },
         }));
         const clusters = clustersInState(JSON.stringify({ deployment: { resources } }));
-        addConfiguredS3Secret(clusters, { "own:s3SecretAccessKey": "2" });
+        addMissingS3Secret(clusters, { "own:s3SecretAccessKey": "2" });
         assert.deepEqual(
             clusters.map(({ bucket }) => `${bucket.region} ${bucket.prefix} ${bucket.secretAccessKey}`),
             ["us-east-1 one/ 1", "us-east-1 two/ 2"],
