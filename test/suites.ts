@@ -67,7 +67,7 @@ const integration: Part[] = [
     { ...mocha("plan", inParallel("test/plan/*.test.ts")), ...withEngine },
     {
         ...mocha("programs", inParallel("test/programs/*.test.ts")),
-        tools: ["age", "ip", "nginx", "nginx-stream", "shellcheck", ...aptTools],
+        tools: ["age", "chattr", "ip", "nginx", "nginx-stream", "shellcheck", ...aptTools],
         pieces: [...pulumiPieces, "bundle"],
     },
     { ...mocha("preview", inParallel("test/preview/*.test.ts")), ...withEngine },

@@ -22,6 +22,7 @@ const tools = {
     "bootstrap-go": { package: "golang-go", shownBy: "go" },
     bpftool: { package: "bpftool", shownBy: "bpftool" },
     "ca-certificates": { package: "ca-certificates", shownBy: "/etc/ssl/certs/ca-certificates.crt" },
+    chattr: { package: "e2fsprogs", shownBy: "chattr" },
     chromium: { package: "chromium-headless-shell", shownBy: "chromium-headless-shell" },
     curl: { package: "curl", shownBy: "curl" },
     "debian-archive-keyring": {

@@ -17,7 +17,6 @@ import { requireCluster } from "../pulumi/innerComponent";
 import { stepResource } from "../pulumi/resourceNames";
 import { afterWork } from "../pulumi/waiting";
 import type { Host } from "../ssh/host";
-import { loadBalancerScripts } from "../ssh/hostScripts";
 import type { HostStep } from "../ssh/hostStep";
 
 export interface LoadBalancerArgs extends ClusterContext {
@@ -56,7 +55,8 @@ export class LoadBalancer extends pulumi.ComponentResource {
         this.config = host;
         const rebuilds = machines?.get(host.name)?.record(this);
         const isBooting = machines?.get(host.master ?? host.name)?.isBooting;
-        this.host = clusterHost(args, host.name, { rebuilds, isBooting, scripts: loadBalancerScripts() });
+        // It gets all scripts: with a part of them, a node that leaves the same host would run its former steps with new libraries.
+        this.host = clusterHost(args, host.name, { rebuilds, isBooting });
         const after = (dependsOn: pulumi.ResourceOptions["dependsOn"]): pulumi.ResourceOptions => ({
             parent: this,
             dependsOn,

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { gzipSync } from "fflate";
 import { pack } from "tar-stream";
 import type { ClusterPlan } from "../../config/clusterPlan";
+import { refuseNewerHost } from "../migrations/format";
 import { scriptsOn } from "../pulumi/steps";
 
 const folder = join(__dirname, "..", "..", "hosts");
@@ -10,10 +11,11 @@ const folder = join(__dirname, "..", "..", "hosts");
 /** Folder of the scripts on a host. */
 export const scriptsFolder = "/usr/local/lib/kubeadm-ha";
 
-/** Scripts that have no row in the table of steps: those of holds, and those that people run on a host. */
-const onAnyHost = ["hold", "release", "accept-changes"];
-/** A worker's host may have been a master of another cluster. */
-const onWorkers = ["delete-retained", "undo-reset"];
+/**
+ * Scripts that have no row in the table of steps: those of holds, and those that people run on a host. A worker's host may have
+ * been a master of another cluster.
+ */
+const onWorkers = ["hold", "release", "accept-changes", "delete-retained", "undo-reset"];
 
 const archives = new Map<string, Promise<string>>();
 
@@ -52,8 +54,8 @@ export function runStep(step: string): string {
 }
 
 /**
- * Shell commands that install the scripts, stdin's next line. They may be immutable (hosts/lib/core/immutable-scripts.sh). keepalived
- * runs one of them as the user nobody.
+ * Shell commands that install the scripts, stdin's next line. The former ones may be protected (hosts/migrations/older-releases.sh).
+ * keepalived runs one of them as the user nobody.
  */
 export const installScripts: string = installScriptsAnd("rm -f ./*.sha256");
 
@@ -61,13 +63,24 @@ export const installScripts: string = installScriptsAnd("rm -f ./*.sha256");
 export function installScriptsAnd(last: string): string {
     return unpackInto(
         scriptsFolder,
-        (unpack) => `{ chattr -R -i . 2>/dev/null; ${unpack}; } && chmod -R a+rX . && ${last}`,
+        (unpack) => `${refuseNewerHost} && { chattr -R -ai . 2>/dev/null; ${unpack}; } && chmod -R a+rX . && ${last}`,
     );
 }
 
-/** Shell command that unpacks the scripts, stdin's first line, and runs a step with them. */
+/** Shell commands that unpack the scripts, stdin's first line, into the temporary folder $d. It is in memory if possible, because the disk may be full or read-only. */
+const unpackTemporarily = [
+    'd=; clean() { rm -rf "$d"; }; trap clean EXIT',
+    `into() { clean; d=$(mktemp -d "$@") && (cd "$d" && ${unpackHere}); }`,
+    "read -r s",
+    "{ into -p /run || into -p /dev/shm; } 2>/dev/null || into || exit",
+].join("; ");
+
+/**
+ * Shell command that runs a step with the scripts in stdin's first line. The installed ones stay: the host's services need those that
+ * the last `pulumi up` has set them up for.
+ */
 export function unpackAndRun(step: string): string {
-    return `sh -c '${installScripts} && exec ${runStep(step)}'`;
+    return `sh -c '${unpackTemporarily}; ${refuseNewerHost} && STEP_INSTALLED=${scriptsFolder} bash "$d"/step ${step}'`;
 }
 
 /** Shell command that runs stdin's first line, and then a step. The error of a `remote.Command` shows its whole command. */
@@ -77,7 +90,7 @@ export function runAfterFirstLine(step: string): string {
 
 /**
  * Command and stdin that run a script which changes nothing. The scripts are in a temporary folder on the host while it
- * runs, and so are its temporary files. That folder is in memory if possible, because the disk may be full or read-only.
+ * runs, and so are its temporary files.
  * @param scripts the script and its libraries
  * @param input stdin of the script
  */
@@ -87,10 +100,7 @@ export function lookWith(
     input: string,
 ): { command: string; stdin: Promise<string> } {
     const commands = [
-        'd=; clean() { rm -rf "$d"; }; trap clean EXIT',
-        `into() { clean; d=$(mktemp -d "$@") && (cd "$d" && ${unpackHere}); }`,
-        "read -r s",
-        "{ into -p /run || into -p /dev/shm; } 2>/dev/null || into || exit",
+        unpackTemporarily,
         "echo", // a startup file of the login shell may have printed half a line
         `TMPDIR=$d bash "$d/${script}"`,
     ];
@@ -102,7 +112,7 @@ export function lookWith(
 
 /** Paths of all scripts, below hosts/. */
 export function allScripts(): string[] {
-    const paths = ["lib", "steps"].flatMap((part) =>
+    const paths = ["lib", "migrations", "steps"].flatMap((part) =>
         readdirSync(join(folder, part), { recursive: true, encoding: "utf8" }).map((path) => `${part}/${path}`),
     );
     return [
@@ -132,18 +142,8 @@ export function workerScripts(packages: ClusterPlan["packages"]["source"]): stri
 
 function findWorkerScripts(packages: ClusterPlan["packages"]["source"]): string[] {
     const source = `lib/packages/kubernetes-${packages === "bundle" ? "bundle" : "repositories"}.sh`;
-    return scriptsOf([...scriptsOn("worker"), ...onWorkers], [source]);
-}
-
-/** Paths of the scripts that a load balancer needs. A node on the same host brings its own. */
-export function loadBalancerScripts(): string[] {
-    const libraries = ["lib/load-balancer/maintenance.sh", "lib/packages/apt-repositories.sh"];
-    return scriptsOf([...scriptsOn("load-balancer"), "standby"], ["health-check", "check-load-balancer", ...libraries]);
-}
-
-/** @param more other programs, and the libraries that the steps read under a condition */
-function scriptsOf(steps: string[], more: string[]): string[] {
-    return withLibraries(["step", ...more, ...[...onAnyHost, ...steps].map((step) => `steps/${step}.sh`)]);
+    const steps = [...onWorkers, ...scriptsOn("worker")].map((step) => `steps/${step}.sh`);
+    return withLibraries(["step", source, ...steps, ...allScripts().filter((path) => path.startsWith("migrations/"))]);
 }
 
 /** Adds the libraries that these scripts always read. Indented lines are skipped: they are conditional. */

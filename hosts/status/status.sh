@@ -162,7 +162,7 @@ tell_differences() {
   fi
 }
 
-# The user has moved it away, as advised. Versions before 0.5.0 have kept no copy.
+# The user has moved it away, as advised. The record may lack a copy of it.
 was_second_manifest() {
   [[ $1 == "$manifests"/* ]] || return 1
   if can_restore "$1"; then is_second_manifest "$recorded_files$1"; else [[ ${1##*/} =~ ^(etcd|kube-(apiserver|controller-manager|scheduler))\.yaml. ]]; fi

@@ -68,6 +68,7 @@ refuse_other_load_balancer /run/kubeadm-ha/cluster-ca.crt
 receive_files_for_present_name
 if [ "$(host_stage)" = new ]; then wait_for_cloud_init; fi
 refuse_unfit_host
+mkdir -p /var/lib/kubeadm-ha # so the step ends with a record of what it writes
 follow_selinux
 follow_firewall load-balancer
 if ! has_built_in_stream; then

@@ -29,5 +29,6 @@ for service in "${services[@]}"; do
   { run systemctl enable "$service" && run systemctl start --no-block "$service" && waiting_until "$service runs" within 60 steady 2 systemctl --quiet is-active "$service"; } \
     || die "$service does not start" "'journalctl -u $service' on this host says why; fix that, then run the same command again"
 done
-if forwards_ports; then require_forwarding; fi
+# The services choose the nodes with the installed scripts, which may be those of another release.
+if forwards_ports; then STEP_LIB=$STEP_INSTALLED/lib bash -euo pipefail -c '. "$STEP_LIB/load-balancer/forward.sh" && require_forwarding'; fi
 say "is repaired"

@@ -4,7 +4,6 @@ set -euo pipefail
 . "$STEP_LIB/core/cluster-id.sh"
 . "$STEP_LIB/core/edits.sh"
 . "$STEP_LIB/core/hold.sh"
-. "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/etcd/snapshot-timer.sh"
 . "$STEP_LIB/node/identity.sh"
@@ -34,11 +33,6 @@ delete_node_that_cannot_leave() {
     || say "could not delete its Node. If the cluster stays, run 'kubectl delete node $NODE_NAME'"
 }
 
-# The state of an earlier version has no cluster id, but has the cluster's CA.
-if [[ ${STEP_FIRST_LINE:-} == '#file '* ]] && receive_file && is_of_other_cluster; then
-  say "now belongs to another cluster, and is left unchanged"
-  exit 0
-fi
 if is_foreign; then
   # Its adoption has failed, or it has joined a different cluster by hand.
   say "is a node that this program has neither created nor adopted, and stays in its cluster"

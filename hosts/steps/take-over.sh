@@ -16,7 +16,7 @@ as_first_step() {
 present_id=$(as_first_step carried_cluster_id)
 [[ -z $present_id || $present_id == "$former_id" || $present_id == "$CLUSTER_ID" ]] \
   || die "this host now belongs to another stack (its cluster id is $present_id)" "use that stack, or run 'npx kubeadm-ha recover --state' in an empty one"
-# The oldest states have deletes without an id, and overwrite the scripts. Only holds stop both (lib/core/immutable-scripts.sh).
+# Holds also stop a former stack whose steps name no id.
 as_first_step note_configured_host
 as_first_step carry_cluster_id
 say "belongs to the new stack, as a $role"

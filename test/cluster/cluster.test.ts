@@ -81,6 +81,13 @@ describe("cluster lifecycle", function () {
             }
         });
 
+        it("takes no file of a new host for an edit by hand", async () => {
+            for (const host of ["lb", "m1", "w1"]) {
+                const { stdout } = await cluster.lab.ssh(host, "cat /var/lib/kubeadm-ha/settings-accepted");
+                assert.equal(stdout, "", host);
+            }
+        });
+
         it("leaves no bootstrap tokens or uploaded certificates in the cluster", () => {
             const secrets = cluster.kubectl("get", "secrets", "--namespace=kube-system", "--output=name");
             assert.doesNotMatch(secrets, /bootstrap-token|kubeadm-certs/);

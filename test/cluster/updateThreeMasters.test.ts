@@ -1,4 +1,5 @@
 import { strict as assert } from "node:assert";
+import { usePackage } from "../support/engine/projects";
 import { cluster, describePart } from "../support/lab/parts";
 import { lastRelease, restartsNothing, updateUnderClients } from "../support/lab/update";
 
@@ -12,4 +13,16 @@ describePart("update of kubeadm-ha from its last release, with three masters", n
 
     it("does so too when that worker catches up", () =>
         restartsNothing(cluster, () => assert.match(cluster.upWithHosts({ w2: {} }), /w2 is no longer paused/)));
+
+    it("keeps its scripts if a command of 0.5.0 runs, which accepts any state", async () => {
+        const scripts = async () => (await cluster.lab.ssh("m1", "cat /usr/local/lib/kubeadm-ha/step")).stdout;
+        const before = await scripts();
+        usePackage(cluster.stack.folder, "a673ec1a");
+        const { status, stdout, stderr } = cluster.stack.command("snapshot");
+        usePackage(cluster.stack.folder);
+        assert.notEqual(status, 0);
+        assert.match(stdout + stderr, /This host needs a newer version of kubeadm-ha/);
+        assert.equal(await scripts(), before);
+        cluster.stack.takeSnapshot();
+    });
 });

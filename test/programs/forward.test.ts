@@ -315,17 +315,6 @@ describe("application ports, with a real nginx", () => {
         await eventually(request, "w6");
     });
 
-    it("restart a health check that knows no links, which would reload nginx every second", async () => {
-        const restarts = (script: string) =>
-            withLibrary(`lock_forwarding; : >"$ROOT/restarted"; ${script}; cat "$ROOT/restarted"`);
-        const reload = 'systemctl reload "$forward_service"';
-        const restart = 'systemctl disable "$forward_service"; sleep 0.5; systemctl start "$forward_service"';
-        assert.equal(await restarts(reload), "");
-        for (const change of [reload, restart]) {
-            assert.equal(await restarts(`rm -r "$forward_routes"; ${change}`), "kubeadm-ha-health-check");
-        }
-    });
-
     it("are closed without the setting, and have never reloaded the nginx of the API", async () => {
         await up(["w5"], []);
         await eventually(request, "failed");

@@ -48,8 +48,8 @@ for (const format of formatsWith("hosts")) {
                 [],
             );
             const doubts = /^.*warning: .* any edit by hand .*$/gm;
-            assert.doesNotMatch(onBalancer.replaceAll(doubts, ""), /warning/);
-            assert.doesNotMatch(withoutRecord.includes(format) ? onNodes.replaceAll(doubts, "") : onNodes, /warning/);
+            const said = onBalancer + onNodes;
+            assert.doesNotMatch(withoutRecord.includes(format) ? said.replaceAll(doubts, "") : said, /warning/);
         });
 
         it("show no change by hand afterwards", () => {
@@ -62,6 +62,15 @@ for (const format of formatsWith("hosts")) {
             const file = "/var/lib/kubelet/config.yaml";
             hosts.cluster.shell("w1", `echo '# mine' >>${file}`);
             assert.deepEqual(hosts.status("w1").changes, [`changed ${file}`]);
+        });
+
+        // A load balancer on the same host brings today's scripts, but no new settings of the node.
+        it("can leave without a first run", async () => {
+            hosts = new RecordedHosts(format);
+            await run([...hosts.steps("w1", "leave", "reset"), ...hosts.steps("m1", "reset")]);
+            for (const name of nodes) {
+                assert.ok(!hosts.cluster.host(name).has("etc/kubernetes/kubelet.conf"), name);
+            }
         });
 
         async function run(steps: Step[]): Promise<string> {

@@ -25,7 +25,6 @@ case $1 in
   reload) reload ;;
   reload-or-restart) if [ -e "$pid" ]; then reload; else start; fi ;;
   disable) [ ! -e "$pid" ] || { kill "$(<"$pid")" && rm "$pid"; } ;;
-  try-restart) echo "$unit" >>"$ROOT/restarted" ;;
   daemon-reload) ;;
   *) echo "no stand-in for systemctl $*" >&2 && exit 1 ;;
 esac

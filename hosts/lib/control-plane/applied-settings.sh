@@ -28,5 +28,5 @@ require_new_settings() {
   put_marker "$applied_settings"
 }
 
-# A master that has not been changed since it joined, or only by version 0.5.0 or earlier, has the settings of its last `prepare`.
+# A master that has not been changed since it joined has the settings of its last `prepare`.
 note_first_settings() { [ -e "$applied_settings" ] || note_applied_settings; }

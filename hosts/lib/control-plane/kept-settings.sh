@@ -57,7 +57,7 @@ list_former_endpoints() { on_this_api_server get namespace kube-system --output 
 
 write_settings() {
   local former
-  former=$(cat "$kept_settings/former-endpoints" 2>/dev/null) || true # an earlier version did not save them
+  former=$(<"$kept_settings/former-endpoints")
   run on_this_api_server apply --validate=false --server-side --force-conflicts --field-manager kubeadm-ha --filename "$kept_settings/objects.yaml" \
     && { [ -z "$former" ] || run on_this_api_server annotate namespace kube-system --overwrite "kubeadm-ha/former-endpoints=$former"; }
 }

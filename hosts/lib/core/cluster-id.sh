@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # The id of the cluster that this host belongs to. Each cluster has a random id, saved in Pulumi's state. The stdin of a
-# step begins with "#cluster ID" (components/ssh/host.ts). If a step is run by hand, or by the state of an earlier
-# version, it has no such line and the id is not checked.
+# step begins with "#cluster ID" (components/ssh/host.ts). Without that line, as when a step is run by hand, the id is
+# not checked.
 
 [[ -v lib_cluster_id ]] && return
 readonly lib_cluster_id=1
@@ -12,26 +12,23 @@ readonly lib_cluster_id=1
 # Holds one file per role: a host may be a node and the load balancer.
 readonly cluster_id_folder=/var/lib/kubeadm-ha/cluster-id
 
-# The first step on a host has the scripts on stdin before that line. In states of version 0.2.0, so has the delete of
-# its resource.
-# Sets: CLUSTER_ID, or STEP_FIRST_LINE if the first line begins a file or ends the list of files (lib/core/receive.sh
-# then reads it first). Both are exported to the step. Any other line is not, because it could be a secret.
-read_cluster_id() {
-  export CLUSTER_ID='' STEP_FIRST_LINE=''
-  [ ! -t 0 ] || return 0
-  read_first_line || return 1
-  [[ -z $STEP_FIRST_LINE || $STEP_FIRST_LINE == '#'* ]] || read_first_line || return 1
+# Sets: STEP_FIRST_LINE. An empty stdin means that the step is run by hand. A connection that hangs must not look like that.
+read_first_line() {
+  STEP_FIRST_LINE=''
+  [ -t 0 ] || IFS= read -r -t 60 STEP_FIRST_LINE || [ $? -le 128 ] \
+    || (die "no input came for 60 s" "run 'pulumi up' again; if you run the step by hand, add '</dev/null' to the command")
+}
+
+# Sets: CLUSTER_ID, or keeps STEP_FIRST_LINE if it begins a file or ends the list of files (lib/core/receive.sh then reads it
+# first). Both are exported to the step. Any other line is not, because it could be a secret.
+take_cluster_id() {
+  CLUSTER_ID=''
   case $STEP_FIRST_LINE in
     '#cluster '*) CLUSTER_ID=${STEP_FIRST_LINE#'#cluster '} STEP_FIRST_LINE='' ;;
     '' | '#file '* | '#last') ;;
     *) STEP_FIRST_LINE='(not shown)' ;;
   esac
-}
-
-# An empty stdin means that the step is run by hand. A connection that hangs must not look like that.
-read_first_line() {
-  IFS= read -r -t 60 STEP_FIRST_LINE || [ $? -le 128 ] \
-    || (die "no input came for 60 s" "run 'pulumi up' again; if you run the step by hand, add '</dev/null' to the command")
+  export CLUSTER_ID STEP_FIRST_LINE
 }
 
 # Prints the role that this step works on: a node of one cluster may be the load balancer of another.
@@ -71,8 +68,7 @@ refuse_other_cluster_id() {
     "check the host's address; if you have renamed the component or the project, undo that or add an alias; if Pulumi's state was lost, run 'npx kubeadm-ha recover --state' (docs/lost-state.md), or run it again if this stack comes from it; if another stack has taken the cluster over, use only that one; if the state was restored from a backup without the id, remove $cluster_id_folder/$(cluster_id_role) on it; if the other cluster no longer exists, $way"
 }
 
-# refuse_other_load_balancer CA: compares the CAs. A load balancer of version 0.1.0 has its cluster's CA, but no cluster
-# id.
+# refuse_other_load_balancer CA: compares the CAs, because a load balancer may lack its cluster id.
 refuse_other_load_balancer() {
   local own=/var/lib/kubeadm-ha/roster.ca
   [ ! -e "$own" ] || have_one_in_common "$own" "$1" || die "this host is the load balancer of another cluster (the CAs do not match)" \

@@ -19,7 +19,7 @@ readonly announced_edits=/run/kubeadm-ha/announced-edits listed_settings=/run/ku
 begin_edits() {
   [ -d "${recorded%/*}" ] || return 0
   present_settings >"$listed_settings"
-  [[ -e $accepted_edits && -s $recorded ]] || guess_accepted_edits >>"$accepted_edits"
+  { [ -s "$recorded" ] || unknown_edits <"$listed_settings"; } >>"$accepted_edits" # without a record, any file may have been edited
   if is_record_open; then end_open_record || true; fi
   note_edits "$listed_settings"
 }
@@ -62,17 +62,8 @@ outside_record() {
   return "$status_outside"
 }
 
-# Until 0.5.0, accept-changes left only its log. Each file that is older may have been edited, and so may any file of a host
-# without a record.
-guess_accepted_edits() {
-  local file digest
-  while IFS=$'\t' read -r file digest; do
-    [ "${#digest}" = 64 ] || continue
-    if [[ ! -s $recorded || -n $(find "${STEP_LOG%/*}" -name 'accept-changes.log*' -newer "$file") ]]; then
-      printf '%s\t%s\tunknown\n' "$file" "$digest"
-    fi
-  done <"$listed_settings"
-}
+# Prints each file among the settings on stdin as an edit of an unknown original.
+unknown_edits() { awk -F '\t' 'length($2) == 64 { print $0 "\tunknown" }'; }
 
 list_edits() {
   awk -F '\t' -v OFS='\t' '

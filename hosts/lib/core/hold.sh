@@ -55,8 +55,6 @@ note_configured_host() {
 
 drop_holds() { rm -rf "${holds:?}/$(cluster_id_role)"; }
 
-has_holds() { compgen -G "$holds/*/*" >/dev/null; }
-
 is_in_use() { if [ "$(cluster_id_role)" = node ]; then [ -e /var/lib/kubeadm-ha/joined ]; else [ -e /etc/kubeadm-ha/nginx.conf ]; fi; }
 
 # decide_on_hold STEP [ARGUMENT…]: prints "run" or "skip", or fails.

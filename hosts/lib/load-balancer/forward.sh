@@ -67,8 +67,6 @@ write_forward_conf() {
   mkdir -p "$forward_state"
   # The sockets of an nginx that was killed would keep the next one from listening.
   [ -n "${MAINPID:-}" ] || rm -f "$forward_routes"/*-{first-*,second-*,any}
-  # Without links, the health check may be of 0.6.0. That would never see its ranks loaded, and so reload every second.
-  [ -d "$forward_routes" ] || systemctl try-restart --no-block kubeadm-ha-health-check
   ranked_servers | link_routes && ranked_servers | routed_conf "$forward_conf" >"$forward_state/written" \
     && fit_to_host "$forward_state/written" "$forward_state/next.conf" && mv -f "$forward_state/next.conf" "$forward_state/running.conf"
 }

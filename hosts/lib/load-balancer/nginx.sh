@@ -35,20 +35,9 @@ use_nginx_conf() {
 
 nginx_accepts() {
   local status=0
-  if reads_whole_file; then
-    nginx -t -q -c "$1" 2>&1
-    return
-  fi
   fit_to_host "$1" "$1.here" || status=1
   rm -f "$1.here"
   return "$status"
-}
-
-# Checks whether nginx reads $nginx_conf itself. It does if an earlier version of this program started it, until the
-# service restarts.
-reads_whole_file() {
-  local command
-  command=$(tr '\0' ' ' 2>/dev/null <"/proc/$(nginx_process)/cmdline") && [[ $command == *" $nginx_conf "* ]]
 }
 
 nginx_process() { systemctl show --property MainPID --value "${nginx_service:-kubeadm-ha-load-balancer}"; }
@@ -122,8 +111,7 @@ has_other_workers() {
   return 1
 }
 
-# Checks whether the backends are masters that have joined. Version 0.1.0 did not set this mark, but had a single
-# backend before masters joined.
+# Checks whether the backends are masters that have joined. `departures` adds such masters before the mark exists.
 leads_to_joined_masters() {
   [ -e "$serves_joined_masters" ] || { [ "$(back_ends_of "$nginx_conf" | wc -l)" -gt 1 ] && ! grep -q '^ *server .* backup;' "$nginx_conf"; }
 }

@@ -23,16 +23,11 @@ readonly own_containerd_config=$containerd_folder/kubeadm-ha.toml
 readonly found_containerd_config=$containerd_folder/config-before-kubeadm-ha.toml
 # What a new host's own settings lacked. It is written once, so that the settings of a node do not change by themselves.
 readonly containerd_corrections=$containerd_folder/kubeadm-ha-corrections.toml
-# Exists on a node whose config.toml is still the one from before kubeadm-ha. Without this marker, version 0.1.0 wrote
-# the whole file.
+# Exists on a node whose config.toml is still the one from before kubeadm-ha. On any other node, kubeadm-ha has
+# written that file.
 readonly found_config_marker=/var/lib/kubeadm-ha/containerd-config-found
 
-containerd_is_configured() {
-  # Version 0.1.0 wrote the settings into config.toml itself. If they are the same, containerd is not restarted only to
-  # move them.
-  cmp -s "$own_containerd_config.new" "$containerd_config" \
-    || { cmp -s "$own_containerd_config.new" "$own_containerd_config" && imports_own_config "$containerd_config"; }
-}
+containerd_is_configured() { cmp -s "$own_containerd_config.new" "$own_containerd_config" && imports_own_config "$containerd_config"; }
 
 imports_own_config() { grep -v '^ *#' "$1" 2>/dev/null | grep -F "$own_containerd_config" >/dev/null; }
 

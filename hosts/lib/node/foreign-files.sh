@@ -42,8 +42,7 @@ claim_etcd_data() {
   touch "$own_data_marker"
 }
 
-# Creates the missing marker for a member of an earlier version, which is recognized by its static pod. Called before
-# anything is removed.
+# Data without the marker, as that of an adopted member, is recognized by its static pod. Called before anything is removed.
 note_own_data() { [ ! -e "$member_manifest" ] || touch "$own_data_marker"; }
 
 remove_own_data() {

@@ -15,6 +15,8 @@ readonly marker_table=(
   needed:{cluster-id,holds,etcd-data,nothing-to-retain,foreign-files.tar,'firewall-of*',registry-cas}
   # Ways back, and the list of the files of other programs.
   kept:{retained,undoing-reset,'removed-files.tar*',before-adoption,foreign-files}
+  # Of the whole host.
+  kept:format
   # Of the packages and the container runtime, which stay.
   kept:{bundle-imported,bundle-installed,containerd-before.toml,containerd-before-own.toml,settings,settings-accepted,settings-before,settings-files}
   # Of a load balancer on the same host.

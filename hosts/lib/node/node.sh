@@ -147,9 +147,6 @@ start_containerd() {
   wait_until 60 "containerd answers" ctr version
 }
 
-# reset.sh of version 0.5.0 calls this. A node that leaves still has that script, but gets this file from a load balancer on its host.
-wake_runtime() { start_containerd; }
-
 # A pod that kubelet was just starting survives `kubeadm reset`, and would hold the ports of its successor.
 remove_pods() {
   local pod

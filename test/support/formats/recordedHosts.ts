@@ -40,6 +40,7 @@ export class RecordedHosts {
             encryption: false,
             audit: "none",
             ...settings,
+            runner: "plugin", // its resources have the plain stdin of their deletes
             network: { policies: false },
             packages: { source: "bundle", url: `${bundles}/${settings.kubernetesVersion}` },
         };

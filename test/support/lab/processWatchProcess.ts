@@ -12,7 +12,7 @@ function sample(): void {
         if (/^\d+$/.test(entry)) {
             const command = record(`/proc/${entry}/cmdline`);
             record(`/proc/${entry}/environ`);
-            if (/^bash \S+\/kubeadm-ha\/step /.test(command)) {
+            if (/^bash \S+\/step /.test(command)) {
                 recordFiles(`/proc/${entry}/root/run/kubeadm-ha`);
             }
         }

@@ -6,14 +6,11 @@ import { join } from "node:path";
 import {
     allScripts,
     hostScripts,
-    loadBalancerScripts,
     unpackInto,
     withoutComments,
     workerScripts,
 } from "../../../components/ssh/hostScripts";
 import { projectFolder } from "../../../toolchain/projectState";
-import { pairCluster } from "../../support/configs/examples";
-import { register } from "../../support/engine/register";
 
 const hosts = join(projectFolder, "hosts");
 
@@ -27,7 +24,7 @@ const sources = ["bundle", "apt"] as const;
 
 describe("scripts for a host", () => {
     it("include every file that they read", () => {
-        for (const names of [allScripts(), loadBalancerScripts(), ...sources.map(workerScripts)]) {
+        for (const names of [allScripts(), ...sources.map(workerScripts)]) {
             for (const name of names) {
                 assert.deepEqual(
                     readAtOnce(name).filter((needed) => !names.includes(needed)),
@@ -96,16 +93,6 @@ describe("scripts for a host", () => {
         }
     });
 
-    it("include each step that the program runs on a load balancer", async () => {
-        const resources = await register(["c", pairCluster({ maintenance: { generation: 1 } })]);
-        const commands = JSON.stringify(resources.filter(({ name }) => name.startsWith("c-lb1-")));
-        const steps = [...commands.matchAll(/kubeadm-ha\/step ([a-z-]+)/g)].map(([, step]) => `steps/${step}.sh`);
-        assert.deepEqual(
-            new Set(loadBalancerScripts().filter((name) => name.startsWith("steps/"))),
-            new Set([...steps, "steps/accept-changes.sh", "steps/standby.sh"]),
-        );
-    });
-
     it("are unpacked by Python on a host without tar", async () => {
         const folder = mkdtempSync(join(tmpdir(), "scripts-"));
         try {
@@ -130,7 +117,7 @@ describe("scripts for a host", () => {
             const unpack = () => spawnSync("sh", ["-c", unpackInto(folder)], { input, encoding: "utf8" });
             assert.deepEqual(
                 [unpack().status, readdirSync(folder).sort()],
-                [0, ["check-load-balancer", "go-back", "health-check", "lib", "step", "steps"]],
+                [0, ["check-load-balancer", "go-back", "health-check", "lib", "migrations", "step", "steps"]],
             );
             const size = readFileSync(join(folder, "lib", "core/say.sh")).length;
             const read = `for i in $(seq 2000); do wc -c <lib/core/say.sh || echo absent; done 2>&1 | sort | uniq -c`;

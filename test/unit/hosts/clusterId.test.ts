@@ -92,7 +92,8 @@ describe("cluster ID of a host", () => {
         const words = `
             ${before}
             die() { printf 'dies: %s\\n%s\\n' "$1" "\${2:-}" && exit 1; }
-            read_cluster_id
+            . "$STEP_LIB/../migrations/older-states.sh"
+            read_first_line && skip_stored_scripts && take_cluster_id
             ${script}`;
         const env = { STEP_NAME: name };
         const { stdout, stderr } = host.run(["core/cluster-id", "core/receive"], words, { env, input });
