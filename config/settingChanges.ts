@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import type { ClusterPlan } from "./clusterPlan";
-import { apiServerPort, bindPortOf } from "./schema/formats";
+import { bindPortOf } from "./schema/formats";
 import { unappliedNodeSettings, unappliedSettings } from "./unappliedSettings";
 import type { Mistake } from "./validation/configError";
 import { hasSecretAt } from "./validation/secrets";
@@ -20,8 +20,6 @@ interface ImmutableSetting {
     /** Name in messages, as in those of the hosts. */
     name: string;
     value: string;
-    /** That of a cluster whose record is older than the setting. Default: not known. */
-    unrecorded?: string;
 }
 
 /** Number of nodes that a warning names. */
@@ -46,8 +44,8 @@ export function settingsRecord(plan: ClusterPlan): SettingsRecord {
 
 /** Finds changes of the cluster's immutable settings. Each host refuses those of its own settings. */
 export function changeMistakes(previous: SettingsRecord, plan: ClusterPlan): Mistake[] {
-    return immutableSettings(plan).flatMap(({ path, name, value, unrecorded = value }) => {
-        const had = previous.immutable[path] ?? unrecorded;
+    return immutableSettings(plan).flatMap(({ path, name, value }) => {
+        const had = previous.immutable[path] ?? value;
         // The former value of a secret is one, too, but is no longer in the configuration.
         const former = hasSecretAt(`cluster.${path}`) ? "another value" : had;
         const words = `${name} cannot be changed: the cluster has ${former}, and the configuration says ${value}; set it back, or create a new cluster and move the workloads`;
@@ -87,12 +85,7 @@ function nodeWarnings(previous: SettingsRecord, plan: ClusterPlan): string[] {
 
 /** An adopted cluster has only its port: its other settings do not come from the configuration. */
 function immutableSettings({ adopted, etcd, network, kubeadm }: ClusterPlan): ImmutableSetting[] {
-    const port = {
-        path: "kubeadm.bindPort",
-        name: "bindPort",
-        value: String(bindPortOf({ kubeadm })),
-        unrecorded: String(apiServerPort),
-    };
+    const port = { path: "kubeadm.bindPort", name: "bindPort", value: String(bindPortOf({ kubeadm })) };
     if (adopted) {
         return [port];
     }

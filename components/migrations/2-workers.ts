@@ -1,4 +1,4 @@
-// Before 0.3.0, a worker had no component: its steps were directly below the cluster.
+// Before 0.3.0, a worker's steps were directly below the cluster, and it could lack its component.
 
 import type * as pulumi from "@pulumi/pulumi";
 import { clusterType } from "../pulumi/clusterTypes";

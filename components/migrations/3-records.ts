@@ -1,6 +1,7 @@
 // The records that states before 0.6.0 lack, or have in another form.
 
 import type * as pulumi from "@pulumi/pulumi";
+import type { SettingsRecord } from "../../config/settingChanges";
 import { clusterType } from "../pulumi/clusterTypes";
 import { stashType } from "../pulumi/pluginTypes";
 
@@ -30,4 +31,9 @@ export function wereOnlyOf(
 export function lacksAttempt(previous: { name: string }[], chart: string, attempt: string): boolean {
     const names = previous.map(({ name }) => name);
     return names.includes(chart) && !names.includes(attempt);
+}
+
+/** A record without the API servers' port is from a release that knew only the usual one. */
+export function withRecordedPort(settings: SettingsRecord): SettingsRecord {
+    return { ...settings, immutable: { "kubeadm.bindPort": "6443", ...settings.immutable } };
 }

@@ -9,3 +9,9 @@ rm -f /var/lib/kubeadm-ha/settings-reverts
 if [ -e "$accepted_edits" ] && ! compgen -G "${STEP_LOG%/*}/accept-changes.log*" >/dev/null; then
   sed -Ei '/\/kubeadm-ha-(load-balancer|health-check)\.service\t.*\tunknown$/d' "$accepted_edits"
 fi
+
+# With today's libraries, the former health check would reload nginx every second. The new one needs Perl, which the load balancer's
+# first step installs. That step restarts it anyway, but a node on the same host may bring the scripts earlier.
+if [[ -e /etc/kubeadm-ha/forward.conf && $STEP_INSTALLED == "${STEP_LIB%/*}" && $STEP_NAME == prepare ]] && command -v perl; then
+  systemctl try-restart --no-block kubeadm-ha-health-check
+fi

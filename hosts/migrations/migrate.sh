@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Brings a host's files to today's format before a step reads them. N.sh adds what the formats before N lack. It must change nothing on a
-# host that has that already, because it also runs on new hosts, and again until `pulumi up` has installed today's scripts.
+# host that has that already, because it also runs on new hosts, and again until a stack of this release has claimed the host.
 
 . "$STEP_LIB/core/cluster-id.sh"
 . "$STEP_LIB/core/disk.sh"
@@ -29,6 +29,8 @@ claim_host() {
   if ! compgen -G "$cluster_id_folder/*" >/dev/null; then
     unprotect_scripts "$STEP_INSTALLED"
     rm -f "$format_marker"
+  elif carries_other_cluster_id && [ ! -e "$format_marker" ]; then
+    return 0 # its own stack may need to install its older scripts again
   elif [[ $STEP_INSTALLED == "${STEP_LIB%/*}" || $STEP_NAME == take-over ]]; then
     protect_scripts "$STEP_INSTALLED"
     [[ $is_migrated == no || $(format_of_host) == "$host_format" ]] || { echo "$host_format" >"$format_marker.tmp" && put_marker "$format_marker"; } || true

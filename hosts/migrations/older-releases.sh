@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Releases up to 0.6.0 do not ask for a host's format. Those before 0.3.0 know no holds, and would remove this host. The commands of
 # those before 0.6.0 accept any state, and would leave scripts without today's guards. All begin by overwriting the scripts, which fails while
-# those are append-only: the releases from 0.3.0 on clear only the attribute "immutable".
+# those are immutable. The releases from 0.3.0 on clear that attribute, so the scripts are append-only, too.
 # Source: chattr(1)
 
 . "$STEP_LIB/core/say.sh"
@@ -11,9 +11,9 @@ protect_scripts() {
   # Since 0.2.0, they first remove the folder `new`, so their error shows this name.
   local note="$1/new/This host needs a newer version of kubeadm-ha"
   # shellcheck disable=SC2094 # the folder is only locked
-  if { flock 8 && { [ -d "$note" ] || chattr -R -i "$1"; } && mkdir -p "$note" && chattr -R +a "$1"; } 8<"$1" 2>/dev/null; then return; fi
+  if { flock 8 && { [ -d "$note" ] || chattr -R -i "$1"; } && mkdir -p "$note" && chattr -R +ai "$1"; } 8<"$1" 2>/dev/null; then return; fi
   [[ $STEP_NAME != @(prepare|install-load-balancer) ]] \
-    || say "warning: 'chattr +a' does not work here, so older versions of kubeadm-ha can replace this host's scripts, or wipe it; install e2fsprogs (docs/updating.md)"
+    || say "warning: 'chattr +ai' does not work here, so older versions of kubeadm-ha can replace this host's scripts, or wipe it; install e2fsprogs (docs/updating.md)"
 }
 
 # unprotect_scripts FOLDER

@@ -7,9 +7,8 @@
 skip_stored_scripts() { [[ -z $STEP_FIRST_LINE || $STEP_FIRST_LINE == '#'* ]] || read_first_line; }
 
 # Those of 0.1.0 have no cluster id, but begin with the cluster's CA.
-resets_other_cluster() (
+resets_other_cluster() {
   [[ $STEP_NAME == reset && $STEP_FIRST_LINE == '#file '* ]] || return 1
-  . "$STEP_LIB/core/receive.sh"
-  . "$STEP_LIB/node/state.sh"
-  receive_file && is_of_other_cluster
-)
+  (. "$STEP_LIB/core/receive.sh" && receive_file) || fail
+  (. "$STEP_LIB/node/state.sh" && is_of_other_cluster)
+}

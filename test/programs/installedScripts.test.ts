@@ -38,6 +38,7 @@ describe("the installed scripts of a host, on a real file system", () => {
         for (const step of ["prepare", "snapshot", "take-over"]) {
             host.write(`copy/steps/${step}.sh`, `echo ${words}\n`);
         }
+        host.write(`copy/only-in-${words}`, "");
         host.write("copy/steps/reset.sh", '. "$STEP_LIB/core/cluster-id.sh"; drop_cluster_id\n');
         const packed = execFileSync("tar", ["--mode=755", "-czC", copy, ...readdirSync(copy)]);
         rmSync(copy, { recursive: true });
@@ -51,10 +52,12 @@ describe("the installed scripts of a host, on a real file system", () => {
 
     it("are replaced by no older release, but by this one", () => {
         assert.equal(up("first").stdout, "first\n");
-        for (const [release, install] of [...Object.entries(installsOf), ...Object.entries(installsOf)]) {
+        for (const [release, install] of Object.entries(installsOf)) {
             const { status, stderr } = send(install, "older");
             assert.notEqual(status, 0, release);
             assert.match(stderr, release === "0.1.0" ? /Cannot open/ : /needs a newer version of kubeadm-ha/);
+            assert.match(stderr, /Operation not permitted/);
+            assert.ok(!host.has(`${folder}/only-in-older`), release);
             assert.equal(installed(), "echo first\n");
         }
         assert.equal(up("second").stdout, "second\n");
@@ -72,6 +75,16 @@ describe("the installed scripts of a host, on a real file system", () => {
         assert.equal(send(unpackAndRun("snapshot"), "command").stdout, "command\n");
         assert.equal(installed(), "echo older\n");
         assert.equal(send(installsOf["0.3.0 to 0.6.0"], "again").status, 0);
+    });
+
+    it("stay open to an older release if this one is refused as another cluster's", () => {
+        const command = host.relocate(`${installScripts} && ${runStep("snapshot")}`);
+        const input = `${archive("mistaken")}#cluster two\n#last\n`;
+        assert.match(
+            spawnSync("sh", ["-c", command], { input, encoding: "utf8" }).stderr,
+            /belongs to another cluster/,
+        );
+        assert.equal(send(installsOf["0.3.0 to 0.6.0"], "older").status, 0);
     });
 
     it("are closed to an older release whose host a new stack takes over", () => {

@@ -165,6 +165,22 @@ describe("edits by hand on a master", function () {
         assert.match(said, /reverts any edit by hand of \S+kube-scheduler\.yaml; a copy is in/);
     });
 
+    it("are kept if 0.5.0 has accepted them, also after a failed migration", async () => {
+        for (const left of ["rm settings-accepted", ": | tee settings-accepted >settings-accepted.guessed"]) {
+            const cluster = await oneMaster();
+            edit(cluster, scheduler);
+            await accept(cluster);
+            cluster.shell(
+                "m1",
+                `cd /var/lib/kubeadm-ha/; rm -r format settings-edited; ${left}; touch -d 2000-01-01 ${scheduler}`,
+            );
+            assert.match(
+                await cluster.run(...withSetting("m1", "prepare")),
+                /reverts any edit by hand of \S+kube-scheduler\.yaml; a copy is in/,
+            );
+        }
+    });
+
     it("do not hide a setting that an earlier version has not applied", async () => {
         const cluster = await oneMaster();
         edit(cluster, scheduler);

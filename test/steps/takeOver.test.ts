@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Ownership, ownershipOf } from "../../cli/recover/ownership";
 import { projectFolder } from "../../toolchain/projectState";
+import { externalCa } from "../support/configs/examples";
 import { assertConsistsOf, assertRefused } from "../support/steps/checks";
 import type { Cluster } from "../support/steps/cluster";
 import { versions } from "../support/steps/configs";
@@ -26,7 +27,9 @@ const takeOver = (host: string, former = formerId, role = "node"): Step =>
 
 const joined = afterSteps(oneMaster, onStacked("w1", "join"));
 /** Versions before 0.3.0 leave no holds, and the first one no id. */
-const ofOldest = situation(joined, (cluster) => cluster.shell("m1", "rm -r /var/lib/kubeadm-ha/{holds,cluster-id}"));
+const ofOldest = situation(joined, (cluster) =>
+    cluster.shell("m1", "rm -r /var/lib/kubeadm-ha/{holds,cluster-id,format}"),
+);
 
 describeChange("take-over: a master", {
     given: joined,
@@ -72,6 +75,14 @@ describe("a host that a new stack has taken over", function () {
             await assertRefused(cluster, [step("m1", name, [], "H4sIAAAAAAAC\n#last\n")], /so it changes nothing/);
         }
         assert.ok(cluster.host("m1").has("scripts/new"), "the scripts are not protected from that version");
+    });
+
+    it("is not reset by a state without an id that has another CA, or whose CA is cut off", async () => {
+        const cluster = await ofOldest();
+        const file = `H4sIAAAAAAAC\n#file 0644 /run/kubeadm-ha/cluster-ca.crt\n${readFileSync(join(projectFolder, externalCa.caFile), "utf8")}`;
+        await assertRefused(cluster, [step("m1", "reset", [], file)], /connection ended in the middle/);
+        assert.match(await cluster.run(step("m1", "reset", [], `${file}#end\n#last\n`)), /is left unchanged/);
+        assertConsistsOf(cluster, ["m1"], ["m1", "w1"]);
     });
 
     it("is not taken by a stack that knows another former id", async () => {

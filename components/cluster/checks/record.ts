@@ -4,6 +4,7 @@ import { unknownValue } from "@pulumi/pulumi/runtime/rpc";
 import type { ClusterPlan } from "../../../config/clusterPlan";
 import { changeMistakes, changeWarnings, type SettingsRecord, settingsRecord } from "../../../config/settingChanges";
 import { ConfigError } from "../../../config/validation/configError";
+import { withRecordedPort } from "../../migrations/3-records";
 import { stateFormat } from "../../migrations/format";
 import { irreplaceableOutput } from "../../pulumi/irreplaceable";
 import { nameInUrn } from "../../pulumi/nameInUrn";
@@ -27,7 +28,7 @@ interface Fingerprint {
 export async function checkRecord(run: Run, { state, record, previous }: LastState): Promise<ClusterRecord> {
     const { plan, cluster } = run;
     if (record?.settings) {
-        compareSettings(record.settings, plan, cluster);
+        compareSettings(withRecordedPort(record.settings), plan, cluster);
     }
     const all = await Promise.all(
         run

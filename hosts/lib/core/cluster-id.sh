@@ -72,7 +72,7 @@ refuse_other_cluster_id() {
 refuse_other_load_balancer() {
   local own=/var/lib/kubeadm-ha/roster.ca
   [ ! -e "$own" ] || have_one_in_common "$own" "$1" || die "this host is the load balancer of another cluster (the CAs do not match)" \
-    "check 'loadBalancer.host' in the configuration; if the other cluster no longer exists, run '/usr/local/lib/kubeadm-ha/step remove-load-balancer </dev/null' on this host"
+    "check the load balancer's address in the configuration; if the other cluster no longer exists, run '/usr/local/lib/kubeadm-ha/step remove-load-balancer </dev/null' on this host"
 }
 
 carry_cluster_id() {

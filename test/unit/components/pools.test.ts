@@ -5,6 +5,7 @@ import { changedTaints, taintRecord } from "../../../components/cluster/phases/t
 import { previousCluster } from "../../../components/cluster/previousCluster";
 import { hostSettings } from "../../../components/hostFiles/hostSettings";
 import { patchFiles } from "../../../components/hostFiles/patches";
+import { withRecordedPort } from "../../../components/migrations/3-records";
 import { planCluster } from "../../../config/clusterPlan";
 import { changeMistakes, settingsRecord } from "../../../config/settingChanges";
 import { check } from "../../../config/validation/validate";
@@ -139,9 +140,10 @@ describe("kubeadm.bindPort", () => {
     it("cannot be added to a cluster whose state is older than the setting", () => {
         const record = settingsRecord(planCluster(smallCluster()));
         delete record.immutable["kubeadm.bindPort"];
-        assert.deepEqual(changeMistakes(record, planCluster(smallCluster())), []);
+        assert.deepEqual(changeMistakes(withRecordedPort(record), planCluster(smallCluster())), []);
         assert.match(
-            changeMistakes(record, planCluster(smallCluster({ kubeadm: { bindPort: 6444 } })))[0].words,
+            changeMistakes(withRecordedPort(record), planCluster(smallCluster({ kubeadm: { bindPort: 6444 } })))[0]
+                .words,
             /has 6443/,
         );
     });
