@@ -1,20 +1,6 @@
-import { z } from "zod";
 import { changeMarkOf, changeMarks } from "./changeMarks";
 import { clusterConfig } from "./cluster";
-
-/** Part of JSON Schema that the table needs. */
-interface JsonSchema {
-    type?: string;
-    description?: string;
-    default?: unknown;
-    const?: unknown;
-    enum?: unknown[];
-    properties?: Record<string, JsonSchema>;
-    required?: string[];
-    items?: JsonSchema;
-    oneOf?: JsonSchema[];
-    anyOf?: JsonSchema[];
-}
+import { type JsonSchema, jsonSchemaOf } from "./jsonSchema";
 
 interface Row {
     place: string;
@@ -29,8 +15,7 @@ const onlyOfWorkers = /^(masters|workers)\[\]\.(pool|paused)$/;
 
 /** Returns the table of all settings in `kubeadm-ha:cluster` as Markdown, for docs/configuration.md. */
 export function configTable(): string {
-    const schema = z.toJSONSchema(clusterConfig, { io: "input" }) as JsonSchema;
-    const rows = rowsOf(schema, "").filter(({ place }) => isListed(place));
+    const rows = rowsOf(jsonSchemaOf(clusterConfig), "").filter(({ place }) => isListed(place));
     const lines = withoutRepeats(rows).map((row) => `| \`${row.place}\`${row.choice} | ${row.description} |`);
     return ["| setting | description |", "|---|---|", ...lines].join("\n");
 }
