@@ -4,8 +4,9 @@ import { KubeadmCluster, type KubeadmClusterArgs } from "../../components";
 
 /** The settings are in the stack file, under `kubeadm-ha:cluster`. */
 const settings = new pulumi.Config("kubeadm-ha").requireObject<KubeadmClusterArgs>("cluster");
-const cluster = new KubeadmCluster("prod", settings);
 
-new Release("greeting", { chart: "./chart" }, { provider: cluster.provider, dependsOn: cluster });
-
-export const { kubeconfig } = cluster;
+export = async () => {
+    const cluster = await KubeadmCluster.create("prod", settings);
+    new Release("greeting", { chart: "./chart" }, { provider: cluster.provider, dependsOn: cluster });
+    return { kubeconfig: cluster.kubeconfig };
+};

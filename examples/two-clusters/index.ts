@@ -13,9 +13,13 @@ const shared = {
     kubeadm: { kubeletConfiguration: { maxPods: 200 } },
 } satisfies Partial<KubeadmClusterArgs>;
 
-const [north, south] = ["north", "south"].map(
-    (name) => new KubeadmCluster(name, { ...shared, ...config.requireObject<Site>(name) }),
-);
+const create = (name: string) => KubeadmCluster.create(name, { ...shared, ...config.requireObject<Site>(name) });
 
-export const endpoints = [north.endpoint, south.endpoint];
-export const kubeconfigs = { north: north.kubeconfig, south: south.kubeconfig };
+export = async () => {
+    const north = await create("north");
+    const south = await create("south");
+    return {
+        endpoints: [north.endpoint, south.endpoint],
+        kubeconfigs: { north: north.kubeconfig, south: south.kubeconfig },
+    };
+};
