@@ -1,5 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
-import { KubeadmCluster, lastOutputs, traceErrorsOnly } from "./components";
+import { KubeadmCluster } from "./components";
+import { lastOutputs } from "./components/pulumi/lastOutputs";
+import { traceErrorsOnly } from "./components/pulumi/stackTraces";
 import { readStack } from "./config/stackConfig";
 
 /** The stack's outputs. */

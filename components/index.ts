@@ -8,5 +8,3 @@ export { ExternalEtcd } from "./etcd/externalEtcd";
 export { LoadBalancer } from "./loadBalancer/loadBalancer";
 export { JoiningMaster } from "./nodes/joiningMaster";
 export { Worker } from "./nodes/worker";
-export { lastOutputs } from "./pulumi/lastOutputs";
-export { traceErrorsOnly } from "./pulumi/stackTraces";
