@@ -66,7 +66,7 @@ has_programs() {
 
 membership() {
   if [ "$ROLE" = load-balancer ]; then
-    if [ -e "$cluster_id_folder/load-balancer" ]; then echo joined; else echo none; fi
+    if [[ -e $cluster_id_folder/load-balancer || -e $load_balancer_ca ]]; then echo joined; else echo none; fi
   elif has_joined; then
     echo joined
   elif [ -e "$attempt_marker" ] || is_to_be_adopted; then

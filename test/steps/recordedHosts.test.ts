@@ -26,8 +26,7 @@ for (const format of formatsWith("hosts")) {
         });
 
         it("show no change by hand", () => {
-            // A load balancer of 0.1.0 counts as a part of the cluster only after the first run.
-            for (const name of format === "0.1.0" ? nodes : all) {
+            for (const name of all) {
                 assert.deepEqual(hosts.status(name), unedited, name);
             }
         });

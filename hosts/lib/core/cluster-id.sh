@@ -11,6 +11,8 @@ readonly lib_cluster_id=1
 
 # Holds one file per role: a host may be a node and the load balancer.
 readonly cluster_id_folder=/var/lib/kubeadm-ha/cluster-id
+# Tells the cluster of a load balancer that lacks its id.
+readonly load_balancer_ca=/var/lib/kubeadm-ha/roster.ca
 
 # Sets: STEP_FIRST_LINE. An empty stdin means that the step is run by hand. A connection that hangs must not look like that.
 read_first_line() {
@@ -68,10 +70,9 @@ refuse_other_cluster_id() {
     "check the host's address; if you have renamed the component or the project, undo that or add an alias; if Pulumi's state was lost, run 'npx kubeadm-ha recover --state' (docs/lost-state.md), or run it again if this stack comes from it; if another stack has taken the cluster over, use only that one; if the state was restored from a backup without the id, remove $cluster_id_folder/$(cluster_id_role) on it; if the other cluster no longer exists, $way"
 }
 
-# refuse_other_load_balancer CA: compares the CAs, because a load balancer may lack its cluster id.
+# refuse_other_load_balancer CA: compares the CAs.
 refuse_other_load_balancer() {
-  local own=/var/lib/kubeadm-ha/roster.ca
-  [ ! -e "$own" ] || have_one_in_common "$own" "$1" || die "this host is the load balancer of another cluster (the CAs do not match)" \
+  [ ! -e "$load_balancer_ca" ] || have_one_in_common "$load_balancer_ca" "$1" || die "this host is the load balancer of another cluster (the CAs do not match)" \
     "check the load balancer's address in the configuration; if the other cluster no longer exists, run '/usr/local/lib/kubeadm-ha/step remove-load-balancer </dev/null' on this host"
 }
 
