@@ -1,18 +1,12 @@
 import { strict as assert } from "node:assert";
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { joinedMasters, previousCluster } from "../../components/cluster/previousCluster";
 import { stepTypes } from "../../components/pulumi/pluginTypes";
-import { projectFolder } from "../../toolchain/projectState";
 import { stackOfRelease } from "../support/engine/release";
 import type { StandInCluster } from "../support/engine/standInCluster";
 import { told } from "../support/engine/told";
 import { assertGolden } from "../support/golden";
-
-/** Versions for which there is a recorded state. CONTRIBUTING.md explains how a release adds its state. */
-const releases = readdirSync(join(projectFolder, "test", "fixtures"))
-    .filter((file) => file.endsWith(".json.br"))
-    .map((file) => file.replace(".json.br", ""));
 
 /** In alphabetical order. `prepare` brings new scripts, and `maintain` new settings of the node. */
 const stepsOnWorker: Record<string, string[]> = {
@@ -28,7 +22,7 @@ const stepsOnWorker: Record<string, string[]> = {
 /** Their states have no encryption. The first run adds the key, and the second one uses it. */
 const unencrypted = ["0.1.0", "0.2.0"];
 
-for (const version of releases) {
+for (const version of Object.keys(stepsOnWorker)) {
     describe(`first 'pulumi up' after an update from version ${version}`, function () {
         this.timeout(300_000);
 

@@ -25,7 +25,7 @@ const sshPort = 22022;
 
 const digestOfKey = ({ hostKey }: Access) => shortDigest(hostKey.split(" ", 2).join(" "));
 
-const fileOf = (version: string) => join(projectFolder, "test", "fixtures", `${version}.json.br`);
+const fileOf = (version: string) => join(projectFolder, "test", "fixtures", "states", `${version}.json.br`);
 
 /** Saves the state that this version leaves after the first `pulumi up`, for tests of later versions. */
 export async function recordRelease(version: string): Promise<void> {

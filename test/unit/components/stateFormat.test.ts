@@ -9,7 +9,7 @@ import { compare } from "../../../config/upgradePolicy";
 import { version } from "../../../package.json";
 import { projectFolder } from "../../../toolchain/projectState";
 
-const fixtures = join(projectFolder, "test", "fixtures");
+const fixtures = join(projectFolder, "test", "fixtures", "states");
 
 function formatOf(release: string): number {
     const { state } = JSON.parse(brotliDecompressSync(readFileSync(join(fixtures, `${release}.json.br`))).toString());

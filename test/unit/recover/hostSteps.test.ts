@@ -34,7 +34,7 @@ describe("steps of recover and snapshot", () => {
     });
 
     function resourcesOf(release: string): Resource[] {
-        const file = readFileSync(join(projectFolder, `test/fixtures/${release}.json.br`));
+        const file = readFileSync(join(projectFolder, `test/fixtures/states/${release}.json.br`));
         return JSON.parse(brotliDecompressSync(file).toString()).state.deployment.resources;
     }
 
