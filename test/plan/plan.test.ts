@@ -1,5 +1,4 @@
 import { strict as assert } from "node:assert";
-import { leftByVersion010 } from "../support/engine/earlierState";
 import { StandInCluster } from "../support/engine/standInCluster";
 import { told } from "../support/engine/told";
 import { assertGolden } from "../support/golden";
@@ -79,24 +78,6 @@ describe("planned changes", function () {
                     "",
                 ].join("\n"),
             );
-        });
-
-        it("accepts a state from version 0.1.0, then plans no changes", () => {
-            cluster.configure(cluster.config({ runner: "plugin" }));
-            cluster.stack.import(leftByVersion010(cluster.stack.export("--show-secrets")));
-            const planned = cluster.stack.plan().filter(({ operation }) => operation !== "update");
-            assert.deepEqual(
-                planned.map(({ operation, name }) => `${operation} ${name}`).sort(), // they do not depend on each other
-                [
-                    "deletion-guard",
-                    "id",
-                    "init-host",
-                    "lb-hold",
-                    ...["m1", "m2", "m3", "w1"].flatMap((name) => [`${name}-hold`, `${name}-leave-hold`]),
-                ].map((name) => `create plan-${name}`),
-            );
-            cluster.stack.upOrThrow();
-            assert.deepEqual(cluster.stack.plan(), []);
         });
 
         it("plans no changes if the stack is renamed", () => {

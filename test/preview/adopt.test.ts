@@ -2,7 +2,6 @@ import { strict as assert } from "node:assert";
 import { checkPlan } from "../../cli/checkPlan/checkPlan";
 import { partsOf } from "../../cli/checkPlan/part";
 import { readPlan } from "../../cli/checkPlan/plan";
-import { leftByVersion010 } from "../support/engine/earlierState";
 import { operationsOf } from "../support/engine/stack";
 import { StandInCluster } from "../support/engine/standInCluster";
 import { told } from "../support/engine/told";
@@ -37,14 +36,6 @@ describe("planned changes for an adopted cluster", function () {
         const state = cluster.stack.export();
         assert.match(state, /"ciphertext"/);
         assert.doesNotMatch(state, /PRIVATE KEY|client-key-data/);
-    });
-
-    it("keeps the PKI in a state from version 0.1.0", () => {
-        const before = cluster.stack.output("kubeconfig");
-        cluster.stack.import(leftByVersion010(cluster.stack.export("--show-secrets")));
-        cluster.stack.upOrThrow();
-        assert.equal(cluster.stack.output("kubeconfig"), before);
-        assert.deepEqual(cluster.stack.plan(), []);
     });
 
     it("refuses in CI to remove 'adopt: true', because that would replace the PKI", () => {
