@@ -71,6 +71,7 @@ const integration: Part[] = [
         pieces: [...pulumiPieces, "bundle"],
     },
     { ...mocha("preview", inParallel("test/preview/*.test.ts")), ...withEngine },
+    { ...mocha("states", inParallel("test/states/*.test.ts")), ...withEngine, pieces: [...pulumiPieces, "bundle"] },
     { ...mocha("external-etcd", withoutLong("packages")), ...withLab },
     { ...mocha("outside", ["test/outside/*.test.ts"]), ...withLab },
     { ...mocha("lab", ["test/lab/*.test.ts"]), ...withLab },

@@ -1,8 +1,7 @@
-import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { brotliCompressSync, brotliDecompressSync, constants } from "node:zlib";
+import { readFileSync } from "node:fs";
 import { shortDigest } from "../../../components/hostFiles/shortDigest";
-import { projectFolder } from "../../../toolchain/projectState";
+import { postponeRenewals, readStateFile, type State, writeStateFile } from "../states/stateFile";
+import { installed, usePackage } from "./projects";
 import { StandInCluster } from "./standInCluster";
 
 /** Connection settings of a state's hosts. */
@@ -14,8 +13,7 @@ interface Access {
 
 interface Release {
     access: Access;
-    /** JSON of `pulumi stack export --show-secrets`. */
-    state: unknown;
+    state: State;
 }
 
 const stackName = "release";
@@ -25,23 +23,15 @@ const sshPort = 22022;
 
 const digestOfKey = ({ hostKey }: Access) => shortDigest(hostKey.split(" ", 2).join(" "));
 
-const fileOf = (version: string) => join(projectFolder, "test", "fixtures", "states", `${version}.json.br`);
-
-/** Saves the state that this version leaves after the first `pulumi up`, for tests of later versions. */
-export async function recordRelease(version: string): Promise<void> {
-    const cluster = await StandInCluster.start(stackName, ".", sshPort);
+/** Saves the state that a commit leaves after the first `pulumi up` with the simplest settings. */
+export async function recordSimpleState(version: string, commit: string): Promise<void> {
+    const cluster = await StandInCluster.start(stackName, installed, sshPort);
     try {
+        usePackage(cluster.stack.folder, commit);
         cluster.configure(cluster.config());
         cluster.stack.upOrThrow();
-        // The engine's source positions name the folder of this clone.
-        const state = cluster.stack
-            .export("--show-secrets")
-            .replaceAll(/(?<=project:\/\/\/)[^"]*?(?=node_modules\/)/g, "");
-        const release: Release = { access: accessOf(cluster), state: JSON.parse(state) };
-        // The state contains the same scripts for each host. The compression window must reach from one copy to the
-        // next.
-        const params = { [constants.BROTLI_PARAM_LGWIN]: 24 };
-        writeFileSync(fileOf(version), brotliCompressSync(JSON.stringify(release), { params }));
+        const state = JSON.parse(cluster.stack.export("--show-secrets"));
+        writeStateFile<Release>(version, { access: accessOf(cluster), state });
     } finally {
         cluster.remove();
     }
@@ -49,7 +39,8 @@ export async function recordRelease(version: string): Promise<void> {
 
 /** Stack on running simulated hosts with the state and configuration of that release. */
 export async function stackOfRelease(version: string, program?: string): Promise<StandInCluster> {
-    const { access, state } = JSON.parse(brotliDecompressSync(readFileSync(fileOf(version))).toString()) as Release;
+    const { access, state } = readStateFile<Release>(version);
+    postponeRenewals(state);
     const cluster = await StandInCluster.start(stackName, program, sshPort);
     cluster.configure(cluster.config());
     cluster.stack.import(JSON.stringify(replace(state, access, accessOf(cluster))));

@@ -24,11 +24,18 @@ export class StandInHosts {
         private readonly sshd: ChildProcess,
     ) {}
 
-    static async start(fixedPort?: number): Promise<StandInHosts> {
+    /** @param keys private keys of an earlier start. Default: new ones. */
+    static async start(fixedPort?: number, keys: Record<string, string> = {}): Promise<StandInHosts> {
         const folder = mkdtempSync(join(tmpdir(), "stand-in-hosts-"));
         const key = (name: string, type = "ed25519") => {
-            execFileSync("ssh-keygen", ["-q", "-t", type, "-N", "", "-C", name, "-f", join(folder, name)]);
-            return join(folder, name);
+            const file = join(folder, name);
+            if (keys[name]) {
+                writeFileSync(file, keys[name], { mode: 0o600 });
+                writeFileSync(`${file}.pub`, execFileSync("ssh-keygen", ["-y", "-f", file]));
+            } else {
+                execFileSync("ssh-keygen", ["-q", "-t", type, "-N", "", "-C", name, "-f", file]);
+            }
+            return file;
         };
         const hostKeys = [key("host"), key("other-host", "ecdsa")];
         const login = key("login");
@@ -53,6 +60,13 @@ export class StandInHosts {
     /** File with the private key for logins. `next` is a different valid key, to test a change. */
     privateKeyFile(which: "login" | "next" = "login"): string {
         return join(this.folder, which);
+    }
+
+    /** The private keys with which a later `start` gives the same hosts. */
+    keys(): Record<string, string> {
+        return Object.fromEntries(
+            ["host", "login"].map((name) => [name, readFileSync(join(this.folder, name), "utf8")]),
+        );
     }
 
     /** Sets the output on stdout of every command on the host with this address. If that is a report, it replaces the usual one. */

@@ -8,7 +8,7 @@ sed -n '/^#file .*seal$/{n;p}' >"$folder/run/kubeadm-ha/seal"
 mkdir -p "$folder/pki/etcd"
 cd "$folder/pki"
 for ca in ca etcd/ca front-proxy-ca; do
-  [ -e $ca.crt ] || openssl req -x509 -newkey rsa:2048 -nodes -days 3650 -subj "/CN=${ca/\//-}" -keyout $ca.key -out $ca.crt 2>/dev/null
+  [ -e $ca.crt ] || openssl req -x509 -newkey rsa:2048 -nodes -days 36500 -subj "/CN=${ca/\//-}" -keyout $ca.key -out $ca.crt 2>/dev/null
 done
 openssl genpkey -algorithm rsa -out sa.key 2>/dev/null
 openssl pkey -in sa.key -pubout -out sa.pub

@@ -1,0 +1,3 @@
+import { describeUpdates } from "../support/states/update";
+
+describeUpdates("plugin");
