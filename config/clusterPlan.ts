@@ -34,7 +34,7 @@ import { revokedWarnings } from "./validation/revoked";
 import { masked } from "./validation/secrets";
 import type { SshRoutes } from "./validation/sshConfig";
 import { taintWarnings } from "./validation/taints";
-import { check } from "./validation/validate";
+import { check, type Origin } from "./validation/validate";
 
 /** Configuration with all defaults and only the hosts in use. The components are built from it. */
 export interface ClusterPlan extends Omit<CompleteClusterConfig, "containerd" | "encryption"> {
@@ -86,8 +86,8 @@ export interface LostHostPlan {
  * @param name name of the cluster, for error messages
  * @throws ConfigError with all mistakes at once
  */
-export function planCluster(input: ClusterConfig, count?: number, name?: string): ClusterPlan {
-    const checked = check(input, count);
+export function planCluster(input: ClusterConfig, count?: number, name?: string, origin?: Origin): ClusterPlan {
+    const checked = check(input, count, origin);
     if ("mistakes" in checked) {
         throw new ConfigError(checked.mistakes, name);
     }

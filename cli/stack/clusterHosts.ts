@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { AppliedConfig } from "../../components/cluster/clusterRecord";
 import { addressDigest, hasMoved } from "../../components/machines/machineRecord";
-import { withoutDrift } from "../../components/migrations/4-withoutDrift";
+import { withoutDroppedSettings } from "../../components/migrations/4-settings";
 import type { Connection } from "../../components/ssh/connection";
 import { shownHostKey } from "../../components/ssh/firstContact";
 import type { Login } from "../../components/ssh/runOnHosts";
@@ -64,7 +64,7 @@ export function hostsInState(cluster: ClusterInState): ClusterHosts {
     }
     const planOf = ({ config, masterCount, secrets }: AppliedConfig): ClusterPlan => {
         rememberSecrets(secrets);
-        return planCluster(withoutDrift(config), masterCount, cluster.name);
+        return planCluster(withoutDroppedSettings(config), masterCount, cluster.name, "applied");
     };
     const applied = planOf(cluster.applied);
     const hosts = new Map(hostsOf(cluster).map((host) => [host.name, host]));

@@ -47,8 +47,11 @@ const root = "cluster";
 export type Checked =
     { config: CompleteClusterConfig; given: ClusterConfig; sshRoutes?: SshRoutes } | { mistakes: Mistake[] };
 
+/** A cluster runs with an applied configuration, even if a later release has stricter rules. So only the schema counts for it. */
+export type Origin = "written" | "applied";
+
 /** Checks each setting with the schema, then compares settings with each other. */
-export function check(written: unknown, count: number | undefined): Checked {
+export function check(written: unknown, count: number | undefined, origin: Origin = "written"): Checked {
     const resolved = withSshConfig(written);
     if ("mistakes" in resolved) {
         return resolved;
@@ -59,7 +62,7 @@ export function check(written: unknown, count: number | undefined): Checked {
     const possible = ofCount.length > 0 ? undefined : count;
     if (parsed.success) {
         const config = completed(parsed.data);
-        const mistakes = [...ofCount, ...comparisons(config, possible)];
+        const mistakes = origin === "applied" ? [] : [...ofCount, ...comparisons(config, possible)];
         const withAliases = sshRoutes ? withoutQuotes(written, jsonSchema()) : input;
         const given = { ...(withAliases as ClusterConfig), kubernetesVersion: config.kubernetesVersion };
         return mistakes.length > 0 ? { mistakes } : { config, given, ...(sshRoutes && { sshRoutes }) };

@@ -1,6 +1,7 @@
 import { strict as assert } from "node:assert";
 import { hostsInState } from "../../../cli/stack/clusterHosts";
 import { placesOf } from "../../../components/hostFiles/places";
+import { planCluster } from "../../../config/clusterPlan";
 import { smallCluster } from "../../support/configs/examples";
 
 describe("the hosts in the state of a replacement that has stopped", () => {
@@ -28,11 +29,19 @@ describe("the hosts in the state of a replacement that has stopped", () => {
     });
 });
 
-describe("the hosts in a state whose configuration has 'drift'", () => {
-    it("are read", () => {
-        const saved = { config: { ...smallCluster(), drift: true }, secrets: [] };
-        const parts = { masters: [], workers: [], loadBalancers: [], etcdHosts: [] };
-        const { plan } = hostsInState({ name: "prod", ...parts, applied: saved, newestConfig: saved } as never);
-        assert.equal(plan.masters[0].name, "m1");
-    });
+describe("the hosts in a state whose configuration 0.6.0 has accepted", () => {
+    const removedArgument = { apiServer: { extraArgs: [{ name: "cloud-provider", value: "external" }] } };
+    for (const [title, settings] of Object.entries({
+        drift: { drift: true },
+        "all preflight errors": { kubeadm: { ignorePreflightErrors: ["all"] } },
+        "an argument that Kubernetes has removed": { kubeadm: { clusterConfiguration: removedArgument } },
+    })) {
+        it(`are read with ${title}, which a stack file may no longer have`, () => {
+            const saved = { config: { ...smallCluster(), ...settings }, secrets: [] };
+            const parts = { masters: [], workers: [], loadBalancers: [], etcdHosts: [] };
+            assert.throws(() => planCluster(saved.config as never), /mistake/);
+            const { plan } = hostsInState({ name: "prod", ...parts, applied: saved, newestConfig: saved } as never);
+            assert.equal(plan.masters[0].name, "m1");
+        });
+    }
 });
