@@ -26,7 +26,7 @@ const has = (cluster, file) => cluster.shell("m1", `cat ${file}`);
 /** Leaves what accept-changes of 0.5.0 leaves: a record with the present files, and its log. */
 async function acceptAsReleased(cluster) {
     await accept(cluster);
-    cluster.shell("m1", "rm -f /var/lib/kubeadm-ha/{settings-accepted,settings-applied}");
+    cluster.shell("m1", "rm -f /var/lib/kubeadm-ha/{format,settings-accepted,settings-applied}");
 }
 
 const ways = { "not accepted": async () => {}, accepted: accept, "accepted with 0.5.0": acceptAsReleased };
@@ -185,7 +185,10 @@ describe("edits by hand on a master", function () {
         const cluster = await oneMaster();
         edit(cluster, scheduler);
         await accept(cluster);
-        cluster.shell("m1", "rm -f /var/lib/kubeadm-ha/settings-accepted /var/log/kubeadm-ha/accept-changes.log");
+        cluster.shell(
+            "m1",
+            "rm -f /var/lib/kubeadm-ha/{format,settings-accepted} /var/log/kubeadm-ha/accept-changes.log",
+        );
         await cluster.run(...onStacked("m1", "prepare", "maintain"));
         assert.doesNotMatch(has(cluster, scheduler), /# mine/);
     });

@@ -250,7 +250,10 @@ export class LabCluster {
     async leaveAsVersion010(): Promise<void> {
         this.stack.import(leftByVersion010(this.stack.export("--show-secrets")));
         for (const host of this.hostsOn()) {
-            await this.lab.ssh(host, "cd /var/lib/kubeadm-ha && rm -rf cluster-id holds serves-joined-masters; true");
+            await this.lab.ssh(
+                host,
+                "cd /var/lib/kubeadm-ha && rm -rf cluster-id format holds serves-joined-masters; true",
+            );
         }
     }
 

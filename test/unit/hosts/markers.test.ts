@@ -9,7 +9,8 @@ const lines = (script) =>
 describe("marker files", () => {
     it("are all in the table that says which survive a reset", () => {
         const listed = lines(`. hosts/lib/node/markers.sh; printf '%s\\n' "\${marker_table[@]#*:}"`);
-        const written = lines("grep -rhoP '/var/lib/kubeadm-ha/\\K[\\w{},./-]+' hosts components");
+        // A migration may name a file that no step writes any more.
+        const written = lines("grep --exclude='[0-9].sh' -rhoP '/var/lib/kubeadm-ha/\\K[\\w{},./-]+' hosts components");
         const used = lines(`printf '%s\\n' ${written.join(" ")} | cut -d/ -f1`);
         assert.ok(used.includes("joined"));
         const unlisted = used.filter((name) => !listed.some((pattern) => matchesGlob(name, pattern)));
