@@ -62,8 +62,10 @@ export function testHealthCheck(masters: string[], made: () => LabCluster): void
         await sleep(12_000); // longer than the writer waits for an answer
         const { failures, violations, writes, slowest } = await writer.stop();
         const clients = new Set(failures.map((failure) => failure.split(" ")[1]));
+        // The load balancer closes a silent master's connections after 8 s. The client repeats a request only on a reused one.
         assert.ok(
-            failures.length === clients.size && failures.every((words) => words.includes("no answer in 10 s")),
+            failures.length === clients.size &&
+                failures.every((words) => /no answer in 10 s|socket hang up/.test(words)),
             failures.join("\n"),
         );
         assert.deepEqual(violations, []);
