@@ -62,7 +62,13 @@ export class HostFolder {
 
     /** Variables that hosts/step sets. */
     get environment(): Record<string, string> {
-        return { STEP_LIB: join(this.path, "scripts/lib"), STEP_NAME: "test", STEP_LOG: join(this.path, "log") };
+        const scripts = join(this.path, "scripts");
+        return {
+            STEP_INSTALLED: scripts,
+            STEP_LIB: join(scripts, "lib"),
+            STEP_NAME: "test",
+            STEP_LOG: join(this.path, "log"),
+        };
     }
 
     /** @param path from the root, without a leading slash */
