@@ -159,7 +159,7 @@ export const clusterConfig = z.strictObject({
             "Days for which the host of an etcd member keeps its data, keys and snapshots after a reset, unless the member was first removed from etcd. `0` deletes them at once.",
         ),
     drift: z
-        .never({ error: "is no setting: remove it, and use 'kubeadm-ha status' and 'kubeadm-ha repair'" })
+        .never({ error: "no longer exists: remove it; 'kubeadm-ha status' and 'kubeadm-ha repair' then do its job" })
         .optional(),
     profile: z
         .enum(["cis"])
