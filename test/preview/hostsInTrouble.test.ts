@@ -306,7 +306,7 @@ describe("a host in trouble, at a real sshd", () => {
         for (const [option, command, answer] of commands) {
             it(`by recover ${option}`, async () => {
                 const m1 = answer && (await forcing(`sh ${keys.file(option, `cat >/dev/null; ${answer}`)}`));
-                troubled.has("remount ro /usr/local");
+                troubled.has("remount ro /tmp /run /dev/shm");
                 assert.match(
                     await screenOf(command, m1, loginWith()),
                     /^refused: .*do not count as lost:\n +m2 answers with an error: .*Read-only file system/,
