@@ -6,11 +6,9 @@ import { filesForPreview } from "../components/hostFiles/filesForPreview";
 import { shortDigest } from "../components/hostFiles/shortDigest";
 import { asSecretAs, revealed } from "../components/pulumi/markedSecrets";
 import { nameInUrn } from "../components/pulumi/nameInUrn";
-import { kinds } from "../components/pulumi/resourceNames";
-import { mayBeLost } from "../components/ssh/failure";
 import { NotReached } from "../components/ssh/hostRunner";
 import type { HostStepArgs } from "../components/ssh/hostStep";
-import { CommandFailed, type Connection } from "../components/ssh/sshClient";
+import type { Connection } from "../components/ssh/sshClient";
 import { stepDigest } from "../components/ssh/stepDigest";
 import { runOnHost } from "./runOnHost";
 
@@ -27,7 +25,9 @@ interface Checked extends Pick<Inputs, "update"> {
     files?: unknown;
 }
 
-interface State extends Omit<Checked, "files">, Partial<Pick<Inputs, "connection" | "delete" | "lastStdin">> {
+interface State extends Omit<Checked, "files">, Partial<Pick<Inputs, "connection" | "delete">> {
+    /** Stdin of `delete`. */
+    lastStdin?: string;
     stdout: string;
 }
 
@@ -64,9 +64,7 @@ export const hostStep: Required<Pick<Provider, "check" | "diff" | "create" | "up
                 `${id} cannot be replaced while its host is paused. Remove 'paused', or run 'pulumi up' without --replace.`,
             );
         }
-        const stdout = await runOnHost(urn, inputs.connection, inputs.create, inputs.stdin).catch((error) => {
-            throw inputs.deletesFailed ? unfinished(error, id, stateOf(inputs, checked, "")) : error;
-        });
+        const stdout = await runOnHost(urn, inputs.connection, inputs.create, inputs.stdin);
         return { id, outs: stateOf(inputs, checked, stdout) };
     },
 
@@ -91,34 +89,13 @@ export const hostStep: Required<Pick<Provider, "check" | "diff" | "create" | "up
 
     /** After a refresh, a resource can still have the state of a `remote.Command`. */
     async delete(_id: string, urn: string, state: State & Inputs) {
-        await runOnHost(urn, state.connection, state.delete, state.lastStdin ?? state.stdin).catch((error) => {
-            const advice = adviceOnDelete(error, urn);
-            throw advice ? new Error(`${error.message}\n${advice}`) : error;
-        });
+        await runOnHost(urn, state.connection, state.delete, state.lastStdin ?? state.stdin);
     },
 
     async read(id: string, _urn: string, state: State) {
         return { id, props: state };
     },
 };
-
-const adviceOnLost =
-    "If the host will not come back, put its entry back with 'lost: true', run 'pulumi up', then delete the entry.";
-
-const adviceOnLogin =
-    "A deletion logs in as the last 'pulumi up' did. If the key, the user, the bastion or the password for sudo has changed since, run 'pulumi up' with the new one and with this host in the configuration. Then try again.";
-
-function adviceOnDelete(error: Error, urn: string): string | undefined {
-    if (error instanceof NotReached && !error.isRefused) {
-        return mayBeLost(error.failedAt) && leavesCluster(urn) ? adviceOnLost : undefined;
-    }
-    const isOfSudo = error.cause instanceof CommandFailed && /^sudo(-rs)?: /.test(error.cause.message);
-    return error instanceof NotReached || isOfSudo ? adviceOnLogin : undefined;
-}
-
-function leavesCluster(urn: string): boolean {
-    return kinds.leaving.some((kind) => urn.endsWith(`-${kind}`));
-}
 
 /**
  * Adds to an error what makes the engine save that the step has not finished. Without that, nothing would run on the host if
@@ -162,7 +139,7 @@ function digestOf({ update = "", stdin = "", once = false, connection }: Inputs)
     return asSecretAs(stdin, isKnown ? stepDigest(command, input, { host, port }) : unknownValue);
 }
 
-function stateOf({ connection, delete: last, lastStdin }: Inputs, checked: Checked, stdout: string): State {
+function stateOf({ connection, delete: last, stdin: lastStdin }: Inputs, checked: Checked, stdout: string): State {
     const { files, ...present } = checked;
     return { ...present, stdout, ...(last !== undefined && { connection, delete: last, lastStdin }) };
 }

@@ -67,7 +67,7 @@ export async function runOnHost(
         }
         if (error instanceof CommandFailed) {
             const words = hasMessages ? "; its messages are above" : ` with ${error.message}`;
-            throw new Error(`${to.host}: the step has failed${words}`, { cause: error });
+            throw new Error(`${to.host}: the step has failed${words}`);
         }
         throw error;
     } finally {

@@ -98,7 +98,7 @@ jobs:
           sudo env "PATH=$PATH" npm run verify -- --stack dev --wait 120
       - name: Destroy
         run: |
-          sudo env "PATH=$PATH" npm run pulumi -- destroy --yes
+          sudo env "PATH=$PATH" npm run pulumi -- destroy --run-program --yes
           sudo env "PATH=$PATH" npm run lab -- down
       - name: Show what is wrong
         if: failure()

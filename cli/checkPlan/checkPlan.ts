@@ -87,7 +87,6 @@ function removed(part: Part, role: string): Finding[] {
     const removal = {
         leaves: "leaves the cluster",
         "is lost": "is marked lost: another host removes it from the cluster",
-        "is replaced": "has a replaced step, which its host repeats or refuses",
         joins: undefined,
         stays: undefined,
         "was removed": undefined,
@@ -120,6 +119,6 @@ function taken({ component, resources }: Part, what: string, consequence: string
     const gone = [
         ...new Set(all.filter((one) => !isKept(one) && !isRecordChanged(one)).map(({ name }) => name)),
     ].sort();
-    const words = `${what} loses ${gone.join(", ")}: ${consequence}. To delete a whole cluster, run pulumi destroy`;
+    const words = `${what} loses ${gone.join(", ")}: ${consequence}. To delete a whole cluster, run pulumi destroy --run-program`;
     return gone.length === 0 ? [] : [{ words, canBeAllowed: false }];
 }

@@ -2,7 +2,7 @@ import { loadBalancerType } from "../../components/pulumi/clusterTypes";
 import { masterType } from "../../components/pulumi/nodeTypes";
 import { type Kind, kinds } from "../../components/pulumi/resourceNames";
 import { type ChangesElsewhere, runsAnotherCommand } from "./changesElsewhere";
-import { type NodeFate, nodeFate } from "./nodeFate";
+import { type NodeFate, nodeFate, wasLost } from "./nodeFate";
 import { ofKinds, type Part } from "./part";
 import { upgradeOf } from "./upgrade";
 
@@ -34,7 +34,7 @@ export function hostChanges(part: Part, elsewhere: ChangesElsewhere): string[] {
         // A plan does not tell whether the host has had this generation already.
         ofKinds(part, ["patch"]).some(runsAnotherCommand) && "may be patched and rebooted (maintenance)",
         ofKinds(part, ["check-machine"]).some(runsAnotherCommand) && "is checked for the loss of its disk",
-        has(part, "update", "hold") && "has a new address or login",
+        has(part, "update", "record") && "has a new address or login",
     ].filter((change) => change !== false);
     return changes.length > 0 ? changes : [smallChange(part, elsewhere)];
 }
@@ -54,15 +54,14 @@ function fateOfNode(part: Part, { adoption, init }: ChangesElsewhere): string | 
         leaves: `leaves the cluster: it is ${ofKinds(part, ["node"]).length > 0 ? "drained, then " : ""}wiped`,
         "is lost": "is marked lost: another host removes it from the cluster, and nothing runs on it",
         "was removed": removedEarlier,
-        "is replaced": "has a replaced step, which its host repeats or refuses",
         stays: has(part, "create", "rejoin") ? "is set up again on a new disk, without a drain" : undefined,
     };
     return phrases[nodeFate(part)];
 }
 
 function fateOfLoadBalancer(part: Part): string | undefined {
-    if (has(part, "delete", "install-load-balancer")) {
-        return ofKinds(part, kinds.first)[0].retained ? removedEarlier : "is removed";
+    if (part.component?.operation === "delete") {
+        return wasLost(part) ? removedEarlier : "is removed";
     }
     if (has(part, "delete", "back-ends")) {
         return "is marked lost: nothing runs on it";

@@ -11,8 +11,6 @@ export type NodeFate =
     | "is lost"
     /** Removed from the cluster earlier: the plan only deletes its state, and runs nothing. */
     | "was removed"
-    /** A membership step is replaced. Only the hold on its host keeps the node in the cluster. */
-    | "is replaced"
     | "stays";
 
 /** Operations that keep a resource. Every other operation, known or unknown, counts as a removal. */
@@ -27,14 +25,14 @@ export function nodeFate(part: Part): NodeFate {
     if (ofKinds(part, kinds.removal).some(({ operation }) => operation === "create")) {
         return "is lost";
     }
-    const gone = ofKinds(part, kinds.membership).filter((resource) => !isKept(resource));
+    if (component && !isKept(component)) {
+        return wasLost(part) ? "was removed" : "leaves";
+    }
     // A worker's component says nothing: a migration creates it for a worker that has joined.
-    if (gone.length === 0 && (type === workerType || !component || isKept(component))) {
-        const made = type === workerType ? ofKinds(part, ["join"])[0] : component;
-        return made?.operation === "create" ? "joins" : "stays";
-    }
-    if (gone.length > 0 && gone.every(({ retained }) => retained)) {
-        return "was removed";
-    }
-    return gone.some(({ operation }) => operation === "replace") ? "is replaced" : "leaves";
+    const made = type === workerType ? ofKinds(part, ["join"])[0] : component;
+    return made?.operation === "create" ? "joins" : "stays";
+}
+
+export function wasLost(part: Part): boolean {
+    return ofKinds(part, ["record"]).some((record) => record.wasLost);
 }

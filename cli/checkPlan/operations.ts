@@ -1,3 +1,4 @@
+import { addonsType, clusterType } from "../../components/pulumi/clusterTypes";
 import { kindOf } from "../../components/pulumi/resourceNames";
 import { isKept } from "./nodeFate";
 import { isStep, type Part } from "./part";
@@ -40,11 +41,18 @@ export function resourcesOnce({ component, resources }: Part): PlannedResource[]
         .map((one) => (one.operation === "delete-replaced" ? { ...one, operation: "delete" } : one));
 }
 
-/** Names what a part loses: "deletes Server w1, w2". A host's own line says what happens to it and its steps. */
+/** Names what a part loses: "deletes Server w1, w2". A host's own line says what happens to it, its steps and its records. */
 export function losses(part: Part): string[] {
     const groups = new Map<string, string[]>();
+    const isOfHost = ({ types, name }: PlannedResource): boolean =>
+        types.includes(clusterType) && /-(record|undo)$/.test(name) && !types.includes(addonsType);
     for (const resource of resourcesOnce(part)) {
-        if (!isKept(resource) && !isStep(resource) && !(part.node && resource === part.component)) {
+        if (
+            !isKept(resource) &&
+            !isStep(resource) &&
+            !isOfHost(resource) &&
+            !(part.node && resource === part.component)
+        ) {
             const group = `${lossOf(resource)} ${resource.types.at(-1)?.split(":").pop()}`;
             groups.set(group, [...(groups.get(group) ?? []), resource.name]);
         }

@@ -1,5 +1,6 @@
 import { basename } from "node:path";
 import { z } from "zod";
+import { isRecord } from "../../components/cluster/storedRecords";
 import { maintainedVersion, needsCheckpoints } from "../../components/hostFiles/maintainCommand";
 import { migrated } from "../../components/migrations/resources";
 import { clusterType, foundingType } from "../../components/pulumi/clusterTypes";
@@ -9,7 +10,7 @@ import { storedArguments } from "../../components/pulumi/steps";
 import { parseUrn, type Urn } from "../../components/pulumi/urn";
 
 const stepFiles = z.record(z.string(), z.unknown()).optional().catch(undefined);
-const attemptRecord = z.object({ files: stepFiles, number: z.unknown().optional() });
+const attemptRecord = z.object({ files: stepFiles, number: z.unknown().optional(), lost: z.unknown().optional() });
 
 /**
  * The fields that are read from a resource's state. Of its inputs and outputs, only a step's command, its files, their
@@ -90,8 +91,10 @@ export interface PlannedResource {
     changed: string[];
     /** Whether a step is known to get another command or stdin, and not only another connection. */
     hasNewInput: boolean;
-    /** Whether it is only removed from the state, without running its delete command. */
+    /** Whether it is only removed from the state. */
     retained: boolean;
+    /** Whether it is the record of a host that was lost in the last run. Nothing runs when that is deleted. */
+    wasLost: boolean;
     /** Old and new Kubernetes version of the node: "1.36.3". Only set for a node's resource. */
     versions: { old?: string; new?: string };
     /** Whether the node is drained for new settings of kubelet. */
@@ -128,6 +131,7 @@ export function readPlan(text: string): Plan {
     const resources = steps
         .map((step) => migrated({ ...step, parent: (step.newState ?? step.oldState)?.parent }))
         .filter(({ op, urn }) => op !== "refresh" && !isBookkeeping(urn))
+        .filter(({ op, urn }) => !isRecord(urn) || (urn.endsWith("-record") && op !== "create"))
         .filter(({ op, urn }) => op !== "update" || !lackingLogin.some((cluster) => cluster.urn === urn))
         .map(({ op, urn, parent, oldState, newState, diffReasons }) => {
             const { types, name } = partsOfUrn(urn);
@@ -150,6 +154,7 @@ export function readPlan(text: string): Plan {
                     typeof recordIn(attempt?.newState)?.number === "number" ||
                     oldState?.inputs.digest !== newState?.inputs.digest,
                 retained: oldState?.retainOnDelete ?? false,
+                wasLost: recordIn(oldState)?.lost === true,
                 versions: { old: versionIn(oldState), new: versionIn(newState) },
                 needsCheckpoints: needsCheckpoints(String(oldState?.inputs.update), String(newState?.inputs.update)),
                 ports: { old: portsIn(oldState), new: portsIn(newState) },

@@ -75,12 +75,14 @@ function lineOf(part: Part, parts: Part[], plan: Plan): string {
     return `**${part.node}** (${roles[part.type ?? ""]}) ${changes.join("; ")}`;
 }
 
-/** Leaves out the steps that may get only another connection, and a part that has no others. */
+/** Leaves out the steps and records that may get only another connection, and a part that has no others. */
 function withoutLoginUpdates(part: Part, parts: Part[], plan: Plan): Part[] {
     const { rotation, renewal, encryption, etcdMembers } = changesElsewhere(part.node ?? "", parts, plan);
     const getKeys = rotation || renewal || encryption ? ofKinds(part, ["node", "maintain-etcd"]) : [];
+    const hasLogin = (one: Part["resources"][number]): boolean =>
+        isStep(one) || ofKinds(part, ["record"]).includes(one);
     const resources = part.resources.filter(
-        (one) => one.operation !== "update" || !isStep(one) || one.hasNewInput || getKeys.includes(one),
+        (one) => one.operation !== "update" || !hasLogin(one) || one.hasNewInput || getKeys.includes(one),
     );
     return resources.length > 0 || part.component || etcdMembers ? [{ ...part, resources }] : [];
 }

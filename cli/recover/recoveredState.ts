@@ -3,6 +3,7 @@ import { snapshotKeyName } from "../../components/etcd/snapshotStore";
 import { type RecoveredFacts, type RecoveredValues, recoveredNames, stashType } from "../../components/pki/recovered";
 import { retiredKeysRecord } from "../../components/pki/retiredKeys";
 import { addonsType, clusterType, foundingType } from "../../components/pulumi/clusterTypes";
+import { storedSecret } from "../../components/pulumi/markedSecrets";
 import { nameInUrn } from "../../components/pulumi/nameInUrn";
 import { dependencies } from "../../package.json";
 import type { KeysOfSnapshots } from "./keysOnHosts";
@@ -114,7 +115,11 @@ export function recoveredState(
     const bytes = (name: string, base64: string): Resource => ({
         ...custom([clusterType, "random:index/randomBytes:RandomBytes"], name, cluster, random),
         inputs: { length: 32 },
-        outputs: { length: 32, base64: asSecret(base64), hex: asSecret(Buffer.from(base64, "base64").toString("hex")) },
+        outputs: {
+            length: 32,
+            base64: storedSecret(base64),
+            hex: storedSecret(Buffer.from(base64, "base64").toString("hex")),
+        },
     });
     const addons = component([clusterType, addonsType], `${stack}-addons`, cluster);
     const settings = {
@@ -138,7 +143,7 @@ export function recoveredState(
         ),
         id: `${namespace}/${name}`,
         inputs: { name, namespace },
-        outputs: { name, namespace, __inputs: asSecret({ name, namespace }) },
+        outputs: { name, namespace, __inputs: storedSecret({ name, namespace }) },
         deletedWith: uuid.urn,
     });
     const state = JSON.parse(exported) as Exported;
@@ -150,9 +155,9 @@ export function recoveredState(
         founding,
         { ...uuid, id, outputs: { id, result: id } },
         stash(recoveredNames(stack).facts, facts),
-        ...Object.entries(secrets).map(([name, value]) => stash(name, asSecret(value))),
+        ...Object.entries(secrets).map(([name, value]) => stash(name, storedSecret(value))),
         ...(snapshotKey ? [bytes(snapshotKeyName(stack), snapshotKey)] : []),
-        ...(retired.length > 0 ? [stash(`${stack}-${retiredKeysRecord}`, asSecret(retired))] : []),
+        ...(retired.length > 0 ? [stash(`${stack}-${retiredKeysRecord}`, storedSecret(retired))] : []),
         ...(releases.length > 0 ? [addons, kubernetes, ...releases.map(release)] : []),
     ];
     return JSON.stringify(state);
@@ -167,9 +172,4 @@ function kubeconfigWithoutUser(endpoint: string): string {
         contexts: [{ name: "recovered", context: { cluster: "recovered" } }],
         "current-context": "recovered",
     });
-}
-
-/** Source: Pulumi's sdk/go/common/apitype/core.go, SecretV1 */
-function asSecret(value: unknown): object {
-    return { "4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270", plaintext: JSON.stringify(value) };
 }

@@ -1,3 +1,4 @@
+import { isRecord } from "../../components/cluster/storedRecords";
 import { migratedState } from "../../components/migrations/resources";
 import { clusterType, loadBalancerType, manifestType, pkiType } from "../../components/pulumi/clusterTypes";
 import { nameInUrn } from "../../components/pulumi/nameInUrn";
@@ -47,6 +48,7 @@ export function withoutCluster(exported: string, cluster: string): string {
             nameInUrn(urn).startsWith(`${cluster}-`) &&
             !parseUrn(urn).types.includes(pkiType) &&
             (stepTypes.includes(type) ||
+                isRecord(urn) ||
                 type.startsWith("kubernetes:") ||
                 type === manifestType || // it records the Jobs that have run
                 (type === stashType && urn.endsWith("-machine")) ||
@@ -65,13 +67,14 @@ export function withoutControlPlane(exported: string, cluster: string, masters: 
         exported,
         cluster,
         (one, parentType) =>
-            (stepTypes.includes(one.type) && [masterType, loadBalancerType].includes(parentType)) ||
+            ((stepTypes.includes(one.type) || isRecord(one.urn)) &&
+                [masterType, loadBalancerType].includes(parentType)) ||
             initialized.includes(nameInUrn(one.urn)) ||
             isOfNodes(one, parentType, cluster, masters),
     );
 }
 
-/** Checks for the steps of these nodes, their machines, and their labels. Without the join, deleting those would create the Node again. */
+/** Checks for the steps and records of these nodes, their machines, and their labels. Without the join, deleting those would create the Node again. */
 function isOfNodes(
     { urn, type, parent = "" }: Resource,
     parentType: string,
@@ -80,7 +83,7 @@ function isOfNodes(
 ): boolean {
     return names.some((name) => {
         const node = `${cluster}-${name}`;
-        if (!stepTypes.includes(type)) {
+        if (!stepTypes.includes(type) && !isRecord(urn)) {
             return [`${cluster}-addons-${name}-labels`, `${node}-machine`].includes(nameInUrn(urn));
         }
         return [masterType, workerType, etcdMemberType, loadBalancerType].includes(parentType)

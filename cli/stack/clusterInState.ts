@@ -1,5 +1,6 @@
 import type { types } from "@pulumi/command";
 import { type AppliedConfig, recordIn } from "../../components/cluster/clusterRecord";
+import { storedRecords } from "../../components/cluster/storedRecords";
 import { snapshotKeyName } from "../../components/etcd/snapshotStore";
 import { ageKey } from "../../components/hostFiles/ageKey";
 import type { MachineRecord } from "../../components/machines/machineRecord";
@@ -12,10 +13,12 @@ import {
     foundingType,
     loadBalancerType,
 } from "../../components/pulumi/clusterTypes";
+import { revealed } from "../../components/pulumi/markedSecrets";
 import { nameInUrn } from "../../components/pulumi/nameInUrn";
 import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
-import { type Kind, kindOf, resourceName } from "../../components/pulumi/resourceNames";
-import { type Elevation, elevationOf } from "../../components/ssh/sudo";
+import { type Kind, kindOf, kinds } from "../../components/pulumi/resourceNames";
+import type { Elevation } from "../../components/ssh/sudo";
+import { recordName } from "../../components/state/hostRecord";
 import { snapshots } from "../../config/schema/snapshots";
 import type { Bucket } from "../bucket";
 
@@ -94,6 +97,7 @@ export function clustersInState(exported: string): ClusterInState[] {
     const resources: Resource[] = migratedState(deployment.resources ?? []);
     const children = Map.groupBy(resources, ({ parent }) => parent);
     const childrenOf = (urn: string): Resource[] => children.get(urn) ?? [];
+    const below = (urn: string): Resource[] => childrenOf(urn).flatMap((child) => [child, ...below(child.urn)]);
     const hasStep = (part: Resource, step: Kind) =>
         childrenOf(part.urn).some(({ urn }) => kindOf(nameInUrn(urn), nameInUrn(part.urn), [step]));
     return resources
@@ -108,21 +112,23 @@ export function clustersInState(exported: string): ClusterInState[] {
                 .find((one) => nameInUrn(one.urn) === `${cluster}-id`)?.outputs?.result;
             const withId = (host: HostInState): HostInState =>
                 id === undefined ? host : { ...host, clusterId: revealed(id) as string };
-            const host = (part: Resource, step: Kind) => {
-                const found = hostOf(
-                    cluster,
-                    nameInUrn(part.urn).slice(cluster.length + 1),
-                    childrenOf(part.urn),
-                    step,
-                );
-                return found && withId(found);
-            };
+            const records = storedRecords(cluster, below(urn));
+            // A host that its first step has refused has a record, too.
+            const hostsIn = (components: Resource[]): HostInState[] =>
+                components
+                    .filter((part) => kinds.first.some((step) => hasStep(part, step)))
+                    .flatMap(
+                        (part) =>
+                            records.get(recordName({ host: nameInUrn(part.urn).slice(cluster.length + 1) })) ?? [],
+                    )
+                    .flatMap(({ host, login }) => (login ? withId({ name: host, ...login }) : []))
+                    .sort(byName);
             const masters = parts.filter((part) => part.type === masterType && hasStep(part, "join"));
             const workers = parts.filter(({ type }) => type === workerType);
             const loadBalancers = parts.filter(({ type }) => type === loadBalancerType);
             const external = parts.find(({ type }) => type === externalEtcdType);
             const members = external && childrenOf(external.urn).filter(({ type }) => type === etcdMemberType);
-            const ofMasters = masters.flatMap((master) => host(master, "host") ?? []).sort(byName);
+            const ofMasters = hostsIn(masters);
             const key = parts.find(({ urn }) => nameInUrn(urn) === snapshotKeyName(cluster))?.outputs?.base64;
             const machines = recordsOf<MachineRecord>("machine", cluster, [...parts, ...(members ?? [])], resources);
             const pauses = recordsOf<PauseRecord>("paused", cluster, parts, resources);
@@ -149,9 +155,9 @@ export function clustersInState(exported: string): ClusterInState[] {
                 ...(parts.some((part) => hasStep(part, "check-etcd")) && { hasExternalEtcd: true }),
                 name: cluster,
                 masters: ofMasters,
-                workers: workers.flatMap((part) => host(part, "host") ?? []).sort(byName),
-                loadBalancers: loadBalancers.flatMap((part) => host(part, "install-load-balancer") ?? []).sort(byName),
-                etcdHosts: members?.flatMap((member) => host(member, "reset") ?? []).sort(byName) ?? ofMasters,
+                workers: hostsIn(workers),
+                loadBalancers: hostsIn(loadBalancers),
+                etcdHosts: members ? hostsIn(members) : ofMasters,
             };
         });
 }
@@ -186,15 +192,6 @@ function byName(one: HostInState, other: HostInState): number {
     return one.name.localeCompare(other.name, "en", { numeric: true });
 }
 
-/** The commands of a step, and their stdin. Only a `remote.Command` has `create` and `stdin`. */
-interface StepState {
-    connection: Connection;
-    create: string;
-    stdin: string;
-    delete: string;
-    lastStdin: string;
-}
-
 /** The records of this kind that these hosts have. */
 function recordsOf<Kept>(
     kind: Kind,
@@ -219,30 +216,4 @@ function labelsOf(resources: Resource[]): [node: string, patch: LabelPatch][] {
             const metadata = revealed(inputs?.metadata) as { name: string };
             return [metadata.name, { fieldManager: String(revealed(outputs?.__fieldManager)), metadata }];
         });
-}
-
-/** @param step name of a step on the host that is in every state, with a command for its deletion */
-function hostOf(cluster: string, name: string, steps: Resource[], step: Kind): HostInState | undefined {
-    const found = steps.find(({ urn }) => nameInUrn(urn) === resourceName(cluster, name, step));
-    const state = revealed({ ...found?.inputs, ...found?.outputs }) as Partial<StepState>;
-    const { connection, create, delete: last, stdin = "", lastStdin = stdin } = state;
-    const command = create ?? last;
-    // A lost host's step has no command.
-    return command && connection ? { name, connection, elevation: elevationOf(command, lastStdin) } : undefined;
-}
-
-/** Key that marks a secret in a state. */
-const secretMark = "4dabf18193072939515e22adb298388d";
-
-function revealed(value: unknown): unknown {
-    if (Array.isArray(value)) {
-        return value.map(revealed);
-    }
-    if (typeof value !== "object" || value === null) {
-        return value;
-    }
-    if (secretMark in value) {
-        return revealed(JSON.parse((value as unknown as { plaintext: string }).plaintext));
-    }
-    return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, revealed(one)]));
 }

@@ -50,6 +50,7 @@ import { upgradeAdoptedContainerd } from "./phases/containerd";
 import { guardDeletion } from "./phases/deletionGuard";
 import { checkEtcd, configureSnapshotStore, createExternalEtcd } from "./phases/etcd";
 import { allowTrafficToNewMasters } from "./phases/externalTraffic";
+import { leave } from "./phases/leave";
 import { checkLocalVolumes } from "./phases/localVolumes";
 import { requireReachableHosts } from "./phases/lookFirst";
 import { patchHosts } from "./phases/maintenanceRound";
@@ -84,7 +85,7 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
 
     // Refuse a harmful run. Make the cluster's id and its PKI.
     const firstMaster = new FirstMaster(name, plan, child);
-    const run = new Run(inputs, cluster, resources, firstMaster, checkAgainstState);
+    const run = new Run(inputs, cluster, resources, firstMaster, checkAgainstState, leave);
     const adoptionGuard = new AdoptionGuard(run);
     const changes = recordChanges(run);
     const shared = createSharedResources(run, changes.waits, adoptionGuard.beforeSteps());
@@ -148,11 +149,11 @@ function startRun(inputs: ClusterInputs, cluster: pulumi.Resource, resources: pu
     const hosts = [...masters, ...workers, ...balancers.all, ...(etcd?.members ?? [])];
     patchHosts(run, shared, hosts, allAbove());
     recovery?.record(cluster, allAbove());
-    guardDeletion(onMasterAfter([...allAbove(), ...paused]), shared.wholeCluster, child);
+    guardDeletion(onMasterAfter([...allAbove(), ...paused]), shared, child);
 
     tasks.afterSteps(clearDrains, allowTrafficToNewMasters, waitForChangedHosts, adviseAfterRollback);
     tasks.beforeDeletes(checkLocalVolumes, drainLeavingNodes, snapshotOnNewMaster);
-    // Then Pulumi deletes the steps of the hosts that leave, in the opposite order: so a node leaves before its load balancer.
+    // Then Pulumi deletes the records of the hosts that go, and `leave` removes them: nodes before etcd members and load balancers.
 
     const everything = [run.resourcesSoFar(), tainted, addons.objectResources(), recordRollbacks(run, updated.all)];
     const finished = tasks.finishAfter(everything);
@@ -226,7 +227,12 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         guardProgram(name, args, opts);
         const inputs = readInputs(name, args, opts);
         const resources: pulumi.Resource[] = [];
-        super(clusterType, name, factsForPlan(inputs), withTransformations(opts, resources, inputs.recovery));
+        super(
+            clusterType,
+            name,
+            factsForPlan(inputs),
+            pulumi.mergeOptions(withTransformations(opts, resources, inputs.recovery), inputs.migration.options),
+        );
         requireResourceFields(this, opts?.parent);
         for (const warning of inputs.warnings) {
             pulumi.log.warn(warning, this);

@@ -12,6 +12,7 @@ import { requireSecretAccessKey } from "../etcd/snapshotStore";
 import { loggingRequests } from "../hostFiles/auditPolicy";
 import { authenticating } from "../hostFiles/authentication";
 import { refusingRevokedNodes } from "../hostFiles/revocation";
+import { StateMigration } from "../migrations/stateMigration";
 import { requireEtcdClientKey } from "../pki/etcdClient";
 import type { RecoveredValues } from "../pki/recovered";
 import { stateAtOnce } from "../pulumi/stateAtOnce";
@@ -54,6 +55,7 @@ export interface ClusterInputs extends Pick<KubeadmClusterArgs, "unknown" | "etc
     /** Those of them that stand for its machine. */
     ownSources: Map<string, pulumi.Resource[]>;
     recovery?: Recovery;
+    migration: StateMigration;
     /** That of the pod network, if it has one. */
     manifest?: NetworkManifest;
     /** Those of `addons`, by name. */
@@ -71,7 +73,7 @@ export function factsForPlan({ access }: ClusterInputs): pulumi.Inputs {
     return access.lacksFiles ? { missingLogin: unknownText } : {};
 }
 
-/** Registers nothing. @throws ConfigError, or RunError if a default needs the state, and that cannot be read */
+/** Registers nothing. @throws ConfigError, or RunError if the state cannot be read */
 export function readInputs(name: string, args: KubeadmClusterArgs, opts?: pulumi.ResourceOptions): ClusterInputs {
     const { masterCount, machines, ownMachines, unknown, recovered, etcdClientKey, s3SecretAccessKey, ...rest } = args;
     const { sshPrivateKey, sshPrivateKeyPassword, sudoPassword, sudoPasswords, ...config } = rest;
@@ -103,6 +105,7 @@ export function readInputs(name: string, args: KubeadmClusterArgs, opts?: pulumi
         ownSources: new Map(Object.entries({ ...machines, ...ownMachines })),
         unknown,
         recovery,
+        migration: new StateMigration(stateAtOnce()),
         etcdClientKey,
         s3SecretAccessKey,
         manifest: networkManifest(plan, name),

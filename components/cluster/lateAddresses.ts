@@ -158,6 +158,11 @@ function standIn(path: string, number: number): string {
     return `198.18.${number >> 8}.${number & 255}`;
 }
 
+/** A destroy has stand-ins, too: for the machines that an earlier one has deleted. @param unknown the paths that have one */
+export function isStandIn(host: unknown, unknown: string[] = []): boolean {
+    return unknown.some((path, index) => standIn(path, index + 1) === host);
+}
+
 /** Replaces the stand-ins in a message. @param unknown the paths that have one */
 export function withoutStandIns(message: string, unknown: string[] = []): string {
     const standIns = new Set(unknown.map((path, index) => standIn(path, index + 1)));

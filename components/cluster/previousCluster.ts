@@ -1,4 +1,3 @@
-import { unwrapRpcSecret } from "@pulumi/pulumi/runtime/rpc";
 import { type ClusterPlan, listedNames } from "../../config/clusterPlan";
 import { activeWorkers } from "../../config/pools";
 import type { NodeConfig } from "../../config/schema/cluster";
@@ -11,11 +10,12 @@ import type { BroughtKeys } from "../hostFiles/encryptionConfiguration";
 import type { Role } from "../hostFiles/hostSettings";
 import { maintainedVersion } from "../hostFiles/maintainCommand";
 import type { MachineRecord } from "../machines/machineRecord";
+import { hasStoredDelete } from "../migrations/4-deletes";
 import { migrated } from "../migrations/resources";
 import type { Foundations, PauseRecord } from "../nodes/pauseRecord";
-import { addonsType, adoptionType, clusterType, loadBalancerType } from "../pulumi/clusterTypes";
+import { addonsType, adoptionType, clusterType } from "../pulumi/clusterTypes";
 import { revealed } from "../pulumi/markedSecrets";
-import { etcdMemberType, masterType } from "../pulumi/nodeTypes";
+import { roleOfComponent } from "../pulumi/nodeTypes";
 import { stashType, stepTypes } from "../pulumi/pluginTypes";
 import { attemptSuffix, type Kind, kinds } from "../pulumi/resourceNames";
 import type { ResourceOutputs } from "../pulumi/state";
@@ -23,10 +23,18 @@ import { type ClusterStepName, storedArguments } from "../pulumi/steps";
 import { parseUrn, type Urn } from "../pulumi/urn";
 import type { Connection } from "../ssh/connection";
 import type { SavedStep } from "../ssh/plannedSteps";
+import { type HostRecord, recordName } from "../state/hostRecord";
 import type { AppliedConfig } from "./clusterRecord";
+import { storedRecords } from "./storedRecords";
 
 /** A cluster as the last run has left it in the state. Names of resources lack that of the cluster: "m1-join". */
 export interface PreviousCluster {
+    /** In the state. It differs from the present one if this run renames the cluster. */
+    name: string;
+    /** Whether its steps still have the deletes of an earlier format. */
+    needsMigration: boolean;
+    /** Those of its hosts and their steps, by their names. */
+    records: Map<string, HostRecord>;
     /** Those that have been prepared, by name. */
     hosts: Map<string, PreviousHost>;
     /** Names of the masters, workers and etcd members that have joined. */
@@ -83,7 +91,7 @@ export interface PreviousHost {
 export interface ChangeRecord {
     /** Counts those runs. */
     attempt: number;
-    /** The nodes that are to leave. */
+    /** The hosts that are to leave. */
     leaving: string[];
     /**
      * The hosts that must work in the end, each with a fingerprint of its steps before the run. If that is the same afterwards, the
@@ -124,16 +132,9 @@ interface Resource extends Urn {
     outputs: Record<string, unknown>;
 }
 
-/** By the type of a step's parent. Any other is that of a worker. */
-const roles: Record<string, Role> = {
-    [masterType]: "master",
-    [etcdMemberType]: "etcd",
-    [loadBalancerType]: "load-balancer",
-};
-
 /** @param id finds the cluster if this run renames it */
 export function previousCluster(state: ResourceOutputs, cluster: string, id?: string): PreviousCluster {
-    const { outputs, resources } = findCluster(state, cluster, id);
+    const { name, outputs, resources } = findCluster(state, cluster, id);
     const steps = resources.filter(({ type }) => stepTypes.includes(type));
     const commands = [...steps, ...resources.filter(({ type }) => type === "command:local:Command")];
     const stashes = new Map(resources.filter(({ type }) => type === stashType).map((one) => [one.name, one]));
@@ -144,8 +145,13 @@ export function previousCluster(state: ResourceOutputs, cluster: string, id?: st
     const taints = stashed("taints") as TaintRecord | undefined;
     const stepOf = (step: ClusterStepName): Resource | undefined => steps.find(({ name }) => name === step);
     const isInitialized = stepOf("first-master-found") !== undefined;
+    const records = storedRecords(name, resources);
+    const changes = { attempt: 0, leaving: [], hosts: {}, ...(stashed("changes") as object) };
     return {
-        ...hostsOf(steps),
+        name,
+        needsMigration: steps.some(hasStoredDelete),
+        records,
+        ...hostsOf(steps, records, changes.leaving),
         isInitialized,
         // A refused first run leaves the id and the keys. But only a run that passes the checks gives the component outputs.
         hasRun: isInitialized || Object.keys(outputs).length > 0,
@@ -158,13 +164,7 @@ export function previousCluster(state: ResourceOutputs, cluster: string, id?: st
         applied: outputs.applied as AppliedConfig | undefined,
         machines: recordsOf(resources, "machine"),
         machineIds: recordsOf(resources, "machine-ids"),
-        changes: {
-            attempt: 0,
-            leaving: [],
-            hosts: {},
-            ...(stashed("changes") as object),
-            ended: Number(stashed("changes-ended") ?? 0),
-        },
+        changes: { ...changes, ended: Number(stashed("changes-ended") ?? 0) },
         paused: new Map(
             [...stashes.keys()]
                 .filter((name) => name.endsWith("-paused"))
@@ -223,29 +223,38 @@ export function outdatedNodes(
     );
 }
 
-/** Finds the hosts by their first steps. A later one can be mistaken: "w2-check-join" is no join of "w2-check". */
-function hostsOf(steps: Resource[]): Pick<PreviousCluster, "hosts" | "joined"> {
+/**
+ * Finds the hosts by their first steps. A later one can be mistaken: "w2-check-join" is no join of "w2-check".
+ * @param leaving Pulumi deletes their steps first. So one whose removal has failed has only its record
+ */
+function hostsOf(
+    steps: Resource[],
+    records: Map<string, HostRecord>,
+    leaving: string[],
+): Pick<PreviousCluster, "hosts" | "joined"> {
     const byName = new Map(steps.map((step) => [step.name, step]));
-    const stepOf = (host: string, kind: Kind): Resource | undefined => byName.get(`${host}-${kind}`);
     const firstStep = new RegExp(`^(.+)-(${kinds.first.join("|")})$`);
-    const hosts = new Map<string, PreviousHost>();
-    for (const step of steps) {
-        const name = firstStep.exec(step.name)?.[1];
-        if (name) {
-            const role = roles[step.types[step.types.length - 2]] ?? "worker";
-            // The plugin keeps a connection only with a delete, which an etcd host's first step does not have.
-            const saved = step.outputs.connection ?? stepOf(name, "reset")?.outputs.connection;
-            const to: Connection | undefined = unwrapRpcSecret(saved); // the SDK leaves a secret with secrets in it wrapped
-            hosts.set(name, {
-                name,
-                role,
-                address: to && hostAndPortOf(to.host, to.port ?? 22),
-                kubernetesVersion: maintainedVersion(String(stepOf(name, "node")?.outputs.update)),
-            });
-        }
-    }
-    const joined = [...hosts.keys()].filter((name) => kinds.joins.some((kind) => stepOf(name, kind)));
-    return { hosts, joined: new Set(joined) };
+    const prepared = new Map(
+        steps.flatMap(({ name, types }) => {
+            const host = firstStep.exec(name)?.[1];
+            return host ? [[host, roleOfComponent(types.at(-2)) ?? "worker"] as const] : [];
+        }),
+    );
+    const stuck = leaving
+        .flatMap((host) => (!prepared.has(host) && records.get(recordName({ host }))) || [])
+        .filter(({ lost }) => !lost);
+    const hosts = [...prepared, ...stuck.map(({ host, role }) => [host, role] as const)].map(
+        ([name, role]): PreviousHost => {
+            const to = records.get(recordName({ host: name }))?.login?.connection as Connection | undefined;
+            const kubernetesVersion = maintainedVersion(String(byName.get(`${name}-node`)?.outputs.update));
+            return { name, role, address: to && hostAndPortOf(to.host, to.port ?? 22), kubernetesVersion };
+        },
+    );
+    const joined = [
+        ...[...prepared.keys()].filter((name) => kinds.joins.some((kind) => byName.has(`${name}-${kind}`))),
+        ...stuck.filter(({ role }) => role !== "load-balancer").map(({ host }) => host),
+    ];
+    return { hosts: new Map(hosts.map((host) => [host.name, host])), joined: new Set(joined) };
 }
 
 /** The reverse of `encryptAgain`. */
@@ -289,7 +298,7 @@ function findCluster(
     state: ResourceOutputs,
     cluster: string,
     id?: string,
-): { outputs: Resource["outputs"]; resources: Resource[] } {
+): { name: string; outputs: Resource["outputs"]; resources: Resource[] } {
     const all = Object.entries(state)
         .map(([urn, resource]) => ({ ...parseUrn(migrated({ urn }).urn), urn, outputs: resource?.outputs ?? {} }))
         .filter(({ types }) => types.includes(clusterType));
@@ -298,6 +307,7 @@ function findCluster(
     const clusters = all.filter(({ type }) => type === clusterType);
     const longer = clusters.filter(({ name }) => name.length > own.length);
     return {
+        name: own,
         outputs: clusters.find(({ name }) => name === own)?.outputs ?? {},
         resources: all
             .filter(({ name }) => name.startsWith(`${own}-`))

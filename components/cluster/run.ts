@@ -1,10 +1,13 @@
-import type * as pulumi from "@pulumi/pulumi";
+import { AsyncLocalStorage } from "node:async_hooks";
+import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { type DeliveredFile, stepInput } from "../hostFiles/delivery";
 import type { BroughtKeys } from "../hostFiles/encryptionConfiguration";
 import type { MachineFacts } from "../machines/machineRecord";
 import type { PauseRecord } from "../nodes/pauseRecord";
+import { irreplaceableOutput } from "../pulumi/irreplaceable";
 import { lastResourceOutputs } from "../pulumi/lastOutputs";
+import { isMocked } from "../pulumi/mocks";
 import { nameInUrn } from "../pulumi/nameInUrn";
 import { ProgramWork } from "../pulumi/programWork";
 import { resolved } from "../pulumi/resolved";
@@ -14,10 +17,13 @@ import { runStep } from "../ssh/hostScripts";
 import { PlannedSteps } from "../ssh/plannedSteps";
 import type { HostCommand } from "../ssh/runOnHosts";
 import type { LastOutputsOf, StepRunner } from "../ssh/stepRunner";
+import { hookName } from "../state/hostRecord";
+import { Records } from "../state/records";
 import type { ClusterInputs } from "./clusterInputs";
 import { type ClusterRecord, recordIn } from "./clusterRecord";
 import type { FirstMaster } from "./firstMaster";
 import { type PreviousCluster, previousCluster } from "./previousCluster";
+import { namesInRecords } from "./storedRecords";
 
 /** What the last run has left. */
 export interface LastState {
@@ -52,12 +58,18 @@ export class Run {
     readonly checked: Promise<CheckedState>;
     readonly runner: StepRunner;
     readonly planned: PlannedSteps = new PlannedSteps();
+    readonly records: Records;
+    /** Whether all steps and last checks have succeeded. Only then may a host leave. */
+    mayRemove = false;
+    /** The CAs by which a host without a cluster id is known. Set when the PKI is registered. */
+    trustedCas?: pulumi.Output<string>;
 
     /**
      * @param cluster the component, which gets the messages
      * @param resources the list to which each resource of the cluster is added
      * @param firstMaster has the cluster's id
      * @param check runs after the cluster's constructor has returned
+     * @param hookOf returns what runs before the engine deletes a record
      */
     constructor(
         readonly inputs: ClusterInputs,
@@ -65,6 +77,7 @@ export class Run {
         private readonly resources: readonly pulumi.Resource[],
         readonly firstMaster: FirstMaster,
         check: (run: Run, last: LastState) => Promise<Findings>,
+        hookOf: (run: Run) => pulumi.ResourceHookFunction,
     ) {
         this.plan = inputs.plan;
         this.anyMaster = new AnyMaster(
@@ -74,6 +87,7 @@ export class Run {
         const checked = this.readState().then(async (last) => ({ ...last, ...(await check(this, last)) }));
         this.checked = this.work.start(checked);
         this.runner = inputs.runner.forSteps(this.afterChecks((last) => lastOutputsIn(last, inputs.name)));
+        this.records = this.createRecords(hookOf(this));
     }
 
     /** Starts work of the program once the checks have passed. A resource or an output must wait for the result. */
@@ -86,15 +100,28 @@ export class Run {
         return [...this.resources];
     }
 
-    /** Their names. */
-    namesSoFar(): string[] {
-        // The SDK does not declare this field, and a URN is known only after the resource's turn.
-        return this.resources.map((resource) => (resource as unknown as { __name: string }).__name);
-    }
-
     /** For `anyMaster`: runs a script of hosts/steps without a resource. @param script its name and its arguments */
     async scriptCommand(script: string, files: DeliveredFile[] = []): Promise<HostCommand> {
         return { command: runStep(script), stdin: stepInput(await resolved(this.firstMaster.id.result), files) };
+    }
+
+    private createRecords(beforeDelete: pulumi.ResourceHookFunction): Records {
+        const { name } = this.inputs;
+        // A process may run several programs, and the engine's call belongs to none.
+        const callback = AsyncLocalStorage.bind(beforeDelete);
+        const register = (cluster: string): pulumi.ResourceHook | undefined =>
+            isMocked() ? undefined : new pulumi.ResourceHook(hookName(cluster), callback);
+        const former = this.afterChecks(async ({ state, previous }) => {
+            // A host may leave in the run that renames its cluster, or fail to.
+            const names = namesInRecords(state, await resolved(this.firstMaster.id.result));
+            for (const other of names.filter((one) => one !== name)) {
+                register(other);
+            }
+            return previous.records;
+        });
+        // A host that the run cannot reach gets no record, so that its entry can go without a connection.
+        const keys = this.work.start(this.planned.mayBegin.then(() => this.resources.filter(irreplaceableOutput)));
+        return new Records({ cluster: name, hook: register(name), keys, former });
     }
 
     /** @throws RunError if the state cannot be read, or a newer version has written it */
@@ -103,6 +130,7 @@ export class Run {
         const state = await lastResourceOutputs();
         const record = recordIn(state[await resolved(this.cluster.urn)]?.outputs);
         const previous = previousCluster(state, name, await resolved(this.firstMaster.id.result));
+        this.inputs.migration.requireDone(previous);
         return { state, previous: recovery?.complete(previous) ?? previous, record };
     }
 }

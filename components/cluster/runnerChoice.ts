@@ -18,7 +18,7 @@ const manyHosts = 100;
 const manyHostsWithBucket = 30;
 
 /** In a creation, which has the most. */
-const loginsPerHost = 4;
+const loginsPerHost = 2;
 
 /** What the warnings depend on, besides the cluster. */
 interface Surroundings {

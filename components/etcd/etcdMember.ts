@@ -58,6 +58,7 @@ export class EtcdMember extends pulumi.ComponentResource {
                 this.containerdFile,
                 record,
             ]);
+        this.host.record("etcd", { parent: this });
         this.prepared = this.host.register("prepare", { files }, { parent: this });
         this.certificates = this.certificateFiles(pki.etcdCa as CaPair);
         const ends = (files: DeliveredFile[]) =>
@@ -111,17 +112,6 @@ export class EtcdMember extends pulumi.ComponentResource {
         const joined = this.host.register("join-etcd", inputs, { parent: this, dependsOn: after });
         checkStillJoined(this, "join-etcd", joined, machines?.get(host.name));
         return joined;
-    }
-
-    /**
-     * Registers what runs when the host is removed from the configuration: it leaves etcd, then it is reset.
-     * @param after members that leave later than this one, if several leave at once
-     */
-    leaveWhenDeleted(after: pulumi.Resource[]): HostStep {
-        const reset = this.host.register("reset", {}, { parent: this, dependsOn: this.prepared });
-        // The host refuses the delete of a replacement, so it must not be left over.
-        const opts = { parent: this, dependsOn: [reset, ...after], deleteBeforeReplace: true };
-        return this.host.register("leave-etcd", {}, opts);
     }
 
     /** containerd's configuration. An existing member applies it when it is updated. */

@@ -53,10 +53,8 @@ export class ExternalEtcd extends pulumi.ComponentResource {
         const reconciled = oneAtATime(members, (member, earlier) => member.reconcile([...mastersPrepared, ...earlier]));
         const initialized = this.startFirstMember(initHost, members, [...reconciled.all, ...mastersPrepared]);
         const removed = this.removeLostMembers(members[0], initialized);
-        // Before the joins, so that a host whose join has failed leaves, too.
-        const leaves = oneAtATime(members, (member, earlier) => member.leaveWhenDeleted([initialized, ...earlier]));
         this.joined = oneAtATime(members, (member, earlier) =>
-            member.join(members, [reconciled.on(member), leaves.on(member), ...removed, ...earlier]),
+            member.join(members, [reconciled.on(member), initialized, ...removed, ...earlier]),
         );
         this.members = members;
         this.ready = this.joined.all;

@@ -14,7 +14,6 @@ import type { JoiningMaster } from "../nodes/joiningMaster";
 import type { Pki } from "../pki/pki";
 import { loadBalancerType } from "../pulumi/clusterTypes";
 import { requireCluster } from "../pulumi/innerComponent";
-import { stepResource } from "../pulumi/resourceNames";
 import { afterWork } from "../pulumi/waiting";
 import type { Host } from "../ssh/host";
 import type { HostStep } from "../ssh/hostStep";
@@ -26,15 +25,6 @@ export interface LoadBalancerArgs extends ClusterContext {
     /** Steps before anything is installed. */
     after?: pulumi.Resource[];
 }
-
-/**
- * Names of the resources for a virtual IP address, without the cluster's name. They contain addresses: if an entry gets
- * another host, the old resource is deleted, and its host hands the address over.
- */
-export const virtualIpResource = (host: LoadBalancerConfig): string =>
-    stepResource(host.name, "virtual-ip", nodeAddress(host));
-export const peerResource = (host: LoadBalancerConfig, peer: LoadBalancerConfig): string =>
-    stepResource(host.name, "peer", nodeAddress(peer));
 
 /** nginx (stream) in front of the API servers, as a dedicated systemd service next to any other nginx on the host. */
 export class LoadBalancer extends pulumi.ComponentResource {
@@ -55,7 +45,6 @@ export class LoadBalancer extends pulumi.ComponentResource {
         this.config = host;
         const rebuilds = machines?.get(host.name)?.record(this);
         const isBooting = machines?.get(host.master ?? host.name)?.isBooting;
-        // It gets all scripts: with a part of them, a node that leaves the same host would run its former steps with new libraries.
         this.host = clusterHost(args, host.name, { rebuilds, isBooting });
         const after = (dependsOn: pulumi.ResourceOptions["dependsOn"]): pulumi.ResourceOptions => ({
             parent: this,
@@ -65,6 +54,7 @@ export class LoadBalancer extends pulumi.ComponentResource {
         const settings = hostSettings(host.name, "load-balancer", plan);
         const files = pki.clusterFile.apply((clusterFile) => [clusterFile, settings]);
         const booted = afterWork(machines?.get(host.master ?? "")?.booted(this), args.after);
+        this.host.record("load-balancer", { parent: this });
         this.prepared = this.host.register("install-load-balancer", { files }, after(booted));
         // Follows the record of the master that initializes.
         const first = { args: joinArguments(plan), files: args.first.apply((backEnd) => [this.nginxFile([backEnd])]) };
@@ -86,20 +76,21 @@ export class LoadBalancer extends pulumi.ComponentResource {
     }
 
     /**
-     * Accepts VRRP packets from another load balancer. When the resource is deleted, it no longer does, unless the other one
+     * Accepts VRRP packets from another load balancer. When the step goes, it no longer does, unless the other one
      * is lost: that may return with its old disk, and would take the address, too.
      */
     accept(other: LoadBalancerConfig): HostStep {
         const address = String(nodeAddress(other));
         return this.host.register(
             "peer",
-            { suffix: address, args: [address], deleteArgs: [address] },
-            { parent: this, dependsOn: this.prepared, retainOnDelete: other.lost },
+            { suffix: address, args: [address], undo: { args: [address], lost: other.lost } },
+            { parent: this, dependsOn: this.prepared },
         );
     }
 
     /**
-     * Shares a virtual IP address with the other load balancers. When the resource is deleted, this one hands it over.
+     * Shares a virtual IP address with the other load balancers. When the step goes, this one hands it over. Its name has the host's
+     * own address, so that also happens if the entry gets another host.
      * @param routerId VRRP's virtual router id, 1 to 255
      */
     shareAddress(virtualIp: VirtualIpConfig, routerId: pulumi.Input<number>, after: pulumi.Resource[]): HostStep {
@@ -115,7 +106,7 @@ export class LoadBalancer extends pulumi.ComponentResource {
         const own = String(nodeAddress(this.config));
         return this.host.register(
             "virtual-ip",
-            { suffix: own, args: [address, own, port], files, deleteArgs: [address, port] },
+            { suffix: own, args: [address, own, port], files, undo: { args: [address, `${port}`] } },
             { parent: this, dependsOn: [this.ready, ...after] },
         );
     }

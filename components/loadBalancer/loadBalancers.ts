@@ -1,10 +1,10 @@
 import type * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import type { JoiningMaster } from "../nodes/joiningMaster";
+import { recordLoss } from "../nodes/lostHost";
 import { oneAtATime } from "../nodes/rollout";
 import type { HostStep } from "../ssh/hostStep";
 import { LoadBalancer, type LoadBalancerArgs } from "./loadBalancer";
-import { keepLostLoadBalancer } from "./lostLoadBalancer";
 
 /** The cluster's load balancers. If the configuration has a virtual IP address, one of them has it at any time. */
 export class LoadBalancers {
@@ -17,10 +17,10 @@ export class LoadBalancers {
         private readonly args: Omit<LoadBalancerArgs, "host">,
         opts: pulumi.ComponentResourceOptions,
     ) {
-        const { plan, cluster } = args;
+        const { plan } = args;
         this.all = plan.loadBalancers.map((host) => new LoadBalancer({ ...args, host }, opts));
-        for (const host of plan.lostLoadBalancers) {
-            keepLostLoadBalancer(cluster, host, plan, opts, args.runner);
+        for (const { name } of plan.lostLoadBalancers) {
+            recordLoss(args, { name, role: "load-balancer" }, opts);
         }
         this.ready = [...this.all.map(({ ready }) => ready), ...this.shareAddress(opts)];
     }

@@ -24,6 +24,7 @@ export class Machine {
         private readonly facts: Promise<MachineFacts>,
         private readonly access: SshAccess,
         private readonly work: ProgramWork,
+        private readonly hasAddress: boolean,
         private readonly guarded?: pulumi.Resource[],
     ) {
         this.rebuilds = pulumi.output(facts.then((known) => nextRecord(known).rebuilds));
@@ -63,7 +64,7 @@ export class Machine {
 
     /** Waits for the sshd of a new or changed machine. @param parent shows the progress */
     async booted(parent: pulumi.Resource): Promise<void> {
-        if ((await this.isBooting) && this.work.mayConnect) {
+        if ((await this.isBooting) && this.work.mayConnect && this.hasAddress) {
             await waitForSshd((await resolved(this.access.connection(this.name))) as Connection, parent);
         }
     }

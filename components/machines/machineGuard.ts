@@ -43,7 +43,7 @@ function recordIds({ cluster, host, facts }: MachineGuardArgs, parent: pulumi.Re
 /**
  * With `deleteBeforeReplace`, on the machine or on a resource that it comes from, the engine deletes the machine before the cluster
  * gets its arguments. But it first deletes each resource that it must replace with the machine, and the delete of this one fails.
- * Unlike `protect` or a hook, that lets the host leave, and `pulumi destroy` work without the program: both delete the join, too.
+ * Unlike `protect`, that lets the host leave, and `pulumi destroy` work: both delete the join, too.
  * Source: Pulumi 3.279, pkg/resource/deploy/step_generator.go, calculateDependentReplacements
  */
 function refuseEarlyDelete({ cluster, host, resources, joined }: MachineGuardArgs, parent: pulumi.Resource): void {

@@ -4,8 +4,3 @@
 export function keptPki(stdout: string | undefined, stdin: string | undefined): string {
     return stdout || (stdin ?? "");
 }
-
-/** The steps of a lost host have kept their deletes. A state with the record of a change has been updated since. */
-export function mayHaveStaleDeletes(changes: { attempt: number }): boolean {
-    return changes.attempt === 0;
-}

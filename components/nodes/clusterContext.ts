@@ -1,5 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { ClusterPlan, LostHostPlan } from "../../config/clusterPlan";
+import type { ClusterPlan } from "../../config/clusterPlan";
 import type { DeliveredFile } from "../hostFiles/delivery";
 import type { Machine } from "../machines/machine";
 import type { Pki } from "../pki/pki";
@@ -8,6 +8,7 @@ import type { HostStep } from "../ssh/hostStep";
 import type { PlannedSteps } from "../ssh/plannedSteps";
 import type { SshAccess } from "../ssh/sshAccess";
 import type { StepRunner } from "../ssh/stepRunner";
+import type { Records } from "../state/records";
 import type { RolloutWaits } from "../workloads/rolloutWaits";
 import type { UpgradeGates } from "./upgradeGates";
 
@@ -16,7 +17,7 @@ export interface ClusterContext {
     /** Name of the cluster, with which the names of all resources begin. */
     cluster: string;
     clusterId: pulumi.Output<string>;
-    /** Resource that is deleted only with the whole cluster. Then no host leaves, or hands the virtual IP address over. */
+    /** Resource that is deleted only with the whole cluster. */
     wholeCluster: pulumi.Resource;
     plan: ClusterPlan;
     access: SshAccess;
@@ -26,13 +27,12 @@ export interface ClusterContext {
     existing?: HostArgs["existing"];
     /** Gets the steps of all hosts. Default: none. */
     planned?: PlannedSteps;
+    records: Records;
     pki: Pki;
     gates: UpgradeGates;
     waits: RolloutWaits;
     /** For the steps that change the version of Kubernetes. Default: none. */
     revertedRollbacks?: pulumi.Output<DeliveredFile[]>;
-    /** Counts how often the removal of a lost host has had to be repeated. Default: never. */
-    repeatedRemovals?(host: LostHostPlan): Promise<number>;
     /** By the name of the host. Default: none. */
     machines?: Map<string, Machine>;
     /** The API servers' file with the keys for data in etcd, a secret. Default: no encryption. */
@@ -48,13 +48,14 @@ export interface ClusterStepArgs extends Pick<ClusterContext, "cluster" | "plan"
 }
 
 export function clusterHost(
-    { cluster, clusterId, wholeCluster, access, runner, existing, planned, machines }: ClusterContext,
+    { cluster, clusterId, records, access, runner, existing, planned, machines }: ClusterContext,
     name: string,
     own: Pick<HostArgs, "rebuilds" | "scripts" | "brief" | "isBooting">,
 ): Host {
-    const shared = { cluster, clusterId, wholeCluster, access, runner, existing, planned };
+    const shared = { cluster, clusterId, records, access, runner, existing, planned };
     return new Host(name, {
         ...shared,
+        returns: records.returnsOf(name),
         plannedRebuilds: machines?.get(name)?.rebuilds,
         isBooting: machines?.get(name)?.isBooting,
         ...own,

@@ -3,21 +3,17 @@ import type { LostHostPlan } from "../../config/clusterPlan";
 import { nodeAddress } from "../../config/schema/nodeAddress";
 import type { DeliveredFile } from "../hostFiles/delivery";
 import { shellSettings } from "../hostFiles/hostSettings";
-import { Bookkeeping } from "../pulumi/bookkeeping";
 import { componentTypes } from "../pulumi/nodeTypes";
-import { holdResource, resourceName, stepResource } from "../pulumi/resourceNames";
-import { deletesOn, type HostStepName, type Role, steps } from "../pulumi/steps";
+import type { HostStepName, Role } from "../pulumi/steps";
 import type { Host } from "../ssh/host";
 import type { HostStep } from "../ssh/hostStep";
-import { pluginRunner, type StepRunner } from "../ssh/stepRunner";
 import type { ClusterContext, ClusterStepArgs } from "./clusterContext";
 import { NodeComponent } from "./nodeComponent";
 import type { WorkerArgs } from "./worker";
 
-type Repetition = Pick<ClusterContext, "planned" | "repeatedRemovals">;
+type LostContext = Pick<ClusterContext, "cluster" | "clusterId" | "planned" | "records">;
 
-export interface LostHostArgs extends Repetition {
-    cluster: string;
+export interface LostHostArgs extends LostContext {
     host: LostHostPlan;
     /** The healthy host that removes the lost one. */
     survivor: Host;
@@ -28,10 +24,7 @@ export interface LostHostArgs extends Repetition {
     after: pulumi.Input<pulumi.Resource>[];
 }
 
-/**
- * A host that is marked as lost. A healthy host removes its etcd member and its Node; nothing connects to the lost
- * host. The resources whose delete would run there lose their commands, so that no update or delete connects to it.
- */
+/** A host that is marked as lost. A healthy host removes its etcd member and its Node; nothing connects to the lost host. */
 export class LostHost {
     /** Whether the host's identity is revoked, because somebody else may control the host. */
     readonly revoked: boolean;
@@ -40,18 +33,9 @@ export class LostHost {
     private readonly forget: (step: HostStepName, after: pulumi.Input<pulumi.Resource>[]) => HostStep;
 
     constructor(args: LostHostArgs, opts: pulumi.ComponentResourceOptions) {
-        const { cluster, host, survivor, step, files, after, planned, repeatedRemovals } = args;
+        const { host, survivor, step, files, after, planned } = args;
         this.revoked = host.revoked;
-        const parent = new NodeComponent(componentTypes[host.role], `${cluster}-${host.name}`, opts);
-        const repetitions = pulumi.output(repeatedRemovals?.(host) ?? 0);
-        // Only the steps' `delete` commands show that the host has returned. So the count is saved before they are dropped.
-        const saved = repetitions.apply((input) =>
-            input > 0 ? [new Bookkeeping(resourceName(cluster, host.name, "removals"), { input }, { parent })] : [],
-        );
-        keepStepsOfLostHost(
-            { cluster, host: host.name, role: host.role, runner: survivor.runner },
-            { parent, dependsOn: saved },
-        );
+        const { parent, record, returns } = recordLoss(args, host, opts);
         const settings = {
             LOST_NODE: host.name,
             LOST_ADDRESS: nodeAddress(host) ?? "",
@@ -61,12 +45,18 @@ export class LostHost {
         const all = pulumi.output(files).apply((others) => [whom, ...others]);
         const inputs = { about: host.name, files: pulumi.secret(all) };
         this.forget = (name, earlier) => {
-            const repeated = repetitions.apply((suffix) =>
-                suffix ? survivor.register(name, { ...inputs, suffix }, { parent, dependsOn: earlier }) : undefined,
-            );
+            // The step runs once, and Pulumi deletes it only after a successful run without `lost: true`. If that run fails, the host
+            // may be back in the cluster, while the step still counts as done.
+            const repeated = pulumi
+                .output(returns)
+                .apply((suffix) =>
+                    suffix
+                        ? survivor.register(name, { ...inputs, suffix }, { parent, dependsOn: [...earlier, record] })
+                        : undefined,
+                );
             planned?.waitFor(repeated);
             // Whatever waits for the first removal waits for the repeated one, too.
-            const dependsOn = repeated.apply((step) => (step ? [...earlier, step] : earlier));
+            const dependsOn = repeated.apply((step) => [...earlier, step ?? record]);
             return survivor.register(name, inputs, { parent, dependsOn });
         };
         // Only workers can be revoked.
@@ -82,48 +72,21 @@ export class LostHost {
     }
 }
 
-export interface LostStepsArgs {
-    cluster: string;
-    host: string;
-    role: Role;
-    runner?: StepRunner;
-    /** For the steps of which a host has several: their resources, without the cluster's name. */
-    several?: Partial<Record<HostStepName, string[]>>;
-}
-
-/** Keeps each step and hold of a lost host whose delete would connect to it. @param opts the parent is the host's component */
-export function keepStepsOfLostHost(
-    { cluster, host, role, runner, several }: LostStepsArgs,
-    opts: Pick<pulumi.CustomResourceOptions, "parent" | "dependsOn">,
-): void {
-    for (const name of deletesOn(role)) {
-        const { hold, deletesFailed } = steps[name];
-        for (const resource of (several?.[name] ?? [stepResource(host, name)]).map((end) => `${cluster}-${end}`)) {
-            keepWithoutCommands(resource, host, { ...opts, deletesFailed }, runner);
-            const held = holdResource(cluster, host, resource, hold);
-            if (held) {
-                keepWithoutCommands(held, host, opts, runner);
-            }
-        }
-    }
-}
-
-/**
- * Keeps a resource whose delete would connect to a lost host, without its commands. So neither this update nor the removal
- * of the host's entry opens a connection.
- */
-export function keepWithoutCommands(
-    resource: string,
-    host: string,
-    { deletesFailed, ...opts }: pulumi.CustomResourceOptions & { deletesFailed?: boolean },
-    runner: StepRunner = pluginRunner,
-): void {
-    runner(resource, { connection: { host }, deletesFailed }, { ...opts, retainOnDelete: true });
+/** A lost host keeps only its component and its record. So no later run connects to it, also not the one that deletes its entry. */
+export function recordLoss(
+    { cluster, clusterId, records }: Omit<LostContext, "planned">,
+    { name, role }: { name: string; role: Role },
+    opts: pulumi.ComponentResourceOptions,
+): { parent: pulumi.Resource; record: pulumi.Resource; returns: Promise<number> } {
+    const parent = new NodeComponent(componentTypes[role], `${cluster}-${name}`, opts);
+    const returns = records.returnsOf(name, true);
+    const record = records.add({ cluster: clusterId, host: name, role, returns, lost: true }, { parent });
+    return { parent, record, returns };
 }
 
 /** Removes the nodes that are marked as lost from the cluster. */
 export function removeLostNodes(
-    { plan, pki, by, after, ...context }: Omit<ClusterStepArgs, "on"> & Repetition & { by: ClusterStepArgs["on"] },
+    { plan, pki, by, after, ...context }: Omit<ClusterStepArgs, "on"> & LostContext & { by: ClusterStepArgs["on"] },
     opts: pulumi.ComponentResourceOptions,
 ): LostHost[] {
     const step = { ...context, survivor: by.host, step: "forget" as const, files: pki.administratorFiles };

@@ -39,15 +39,12 @@ export interface NodeKind {
     maintainFiles?: Files;
 }
 
-/**
- * What masters and workers share. When a host is removed from the configuration, Pulumi deletes its step `node`, which takes it
- * out of the cluster, and then its step `host`, which wipes it.
- */
+/** What masters and workers share. */
 export abstract class ClusterNode extends NodeComponent {
     /** The host as the configuration describes it. */
     readonly config: NodeConfig;
     abstract readonly host: Host;
-    /** Installs packages, container runtime and kubelet. When this resource is deleted, the host is reset. */
+    /** Installs packages, container runtime and kubelet. */
     abstract readonly prepared: HostStep;
     protected abstract readonly kind: NodeKind;
 
@@ -85,6 +82,7 @@ export abstract class ClusterNode extends NodeComponent {
             ...own,
             ...patchFiles(plan, host, this.role),
         ]);
+        this.host.record(this.role, { parent: this });
         return this.host.register("host", { files }, { parent: this });
     }
 
@@ -124,7 +122,7 @@ export abstract class ClusterNode extends NodeComponent {
      * host, creating the resource does nothing, so it can exist before the node does. So a new node waits for the masters that are being changed,
      * but not for those that join.
      * @param initialized the initialization of the cluster
-     * @param after steps before this node is changed; if their nodes leave too, they leave after this one
+     * @param after steps before this node is changed
      */
     reconcile(
         initialized: pulumi.Resource,
@@ -143,12 +141,10 @@ export abstract class ClusterNode extends NodeComponent {
             files: this.maintainFiles(),
             reported,
             isProvisional,
-            deleteFiles: [drainSettings(plan.drain)],
         };
         const earlier = [initialized, this.prepared, ...gates.behind(after)];
         const node = waits.around("upgrade", this.config.name, earlier, (dependsOn) =>
-            // A replacement must begin with the delete, which the host refuses.
-            this.host.register("node", inputs, { parent: this, dependsOn, deleteBeforeReplace: true }),
+            this.host.register("node", inputs, { parent: this, dependsOn }),
         );
         gates.after(this.config.name, node);
         return node;

@@ -14,7 +14,7 @@ export interface WorkerArgs extends ClusterNodeArgs {
     forgetFormer(disk: number, parent: pulumi.Resource): HostStep;
 }
 
-/** A worker node. There may be thousands, so it has only its steps and their holds. Its host gets only its own key. */
+/** A worker node. There may be thousands, so it has only its record and its steps. Its host gets only its own key. */
 export class Worker extends ClusterNode {
     readonly host: Host;
     readonly prepared: HostStep;

@@ -12,3 +12,7 @@ export const componentTypes: Record<Role, string> = {
     etcd: etcdMemberType,
     "load-balancer": loadBalancerType,
 };
+
+export function roleOfComponent(type: string | undefined): Role | undefined {
+    return (Object.keys(componentTypes) as Role[]).find((role) => componentTypes[role] === type);
+}

@@ -53,13 +53,14 @@ export function unsupportedSdk({ version, folder }: SdkCopy, difference: string)
     );
 }
 
-/** @throws RunError if an old copy of the SDK runs an inline program: our copy then has no connection to the engine */
+/** @throws RunError if an old copy of the SDK runs the program. Our copy then cannot register its hook, or has no connection to the engine */
 export function requireSharedEngine(): void {
-    const old = getMonitor() ? undefined : sdkCopies().find((copy) => isOlderThan(sharesStateSince, copy));
+    const running = getMonitor() ? sdkCopies().slice(0, 1) : sdkCopies();
+    const old = running.find((copy) => isOlderThan(sharesStateSince, copy));
     if (old) {
         throw new pulumi.RunError(
-            `kubeadm-ha has no connection to Pulumi's engine. @pulumi/pulumi ${old.version} in ${old.folder} does not share that of an inline program ` +
-                `with other copies of the SDK. Install @pulumi/pulumi 3.${sharesStateSince} or newer.`,
+            `@pulumi/pulumi ${old.version} in ${old.folder} is too old to share the program's connection to Pulumi's engine with kubeadm-ha. ` +
+                `Install @pulumi/pulumi 3.${sharesStateSince} or newer.`,
         );
     }
 }

@@ -15,17 +15,10 @@ export interface Step {
     create?: string;
     /** Script that runs whenever the step's arguments or files change. */
     update?: string;
-    /** Script that runs when the resource is deleted. */
+    /** Script that the program runs when the step is no longer configured. Such a step has a record (components/state/hostRecord.ts). */
+    undo?: string;
+    /** Script that the state stores, and that runs when the resource is deleted. It must change nothing. */
     delete?: string;
-    /**
-     * The resource that keeps a replacement from running `delete` (hosts/lib/core/hold.sh): "hold" if that wipes the host, and
-     * "leave-hold" if it takes the host out of the cluster. Default: the step's name and "-hold".
-     */
-    hold?: "hold" | "leave-hold" | "none";
-    /** `delete` does not run if the host's join is deleted too, or the whole cluster. */
-    deletedWith?: "join" | "cluster";
-    /** `delete` also runs if `create` has failed. */
-    deletesFailed?: boolean;
     /** It brings the scripts for all later steps. */
     deliversScripts?: boolean;
     /** Afterwards the host is a member. An update only checks that it still is. */
@@ -50,35 +43,22 @@ const balancers = ["load-balancer"] as const;
 export const hostSteps = {
     // A node's life.
 
-    /** Installs containerd, kubelet and kubeadm. Its delete wipes the host. */
-    host: { on: nodes, create: "prepare", update: "prepare", delete: "reset", hold: "hold", deliversScripts: true },
+    /** Installs containerd, kubelet and kubeadm. */
+    host: { on: nodes, create: "prepare", update: "prepare", deliversScripts: true },
     /** Puts the next version beside the running one. */
     stage: { on: masters, update: "stage" },
-    /** Gives a running node the configured version, settings and certificates. Its delete takes the node out of the cluster. */
-    node: {
-        on: nodes,
-        update: "maintain",
-        delete: "leave",
-        hold: "leave-hold",
-        deletedWith: "cluster",
-    },
+    /** Gives a running node the configured version, settings and certificates. */
+    node: { on: nodes, update: "maintain" },
     /** Runs `kubeadm join`. */
     join: { on: nodes, create: "join", joins: true },
     /** Fails if `reset: true` has wiped a host whose join is in the state. */
     "check-join": { on: [...nodes, ...etcd], create: "check-join", update: "check-join" },
     /** For `drained: true`. A drain that fails cordons the node, too. */
-    drain: {
-        on: nodes,
-        create: "drain",
-        update: "drain",
-        delete: "uncordon",
-        deletedWith: "join",
-        deletesFailed: true,
-    },
+    drain: { on: nodes, create: "drain", update: "drain", undo: "uncordon" },
 
     // Lost hosts and new disks. Another host runs `forget`.
 
-    /** These four have a number only if they are repeated (components/cluster/repeatedRemovals.ts). */
+    /** These four have a number only if the host has returned after an earlier loss. */
     forget: { on: masters, create: "forget", removesHost: true, suffix: "number" },
     "forget-etcd": { on: etcd, create: "forget-etcd", insteadOf: "forget", suffix: "number" },
     /** A revoked host may have been removed as a lost one. The other name makes the script run again. */
@@ -86,7 +66,7 @@ export const hostSteps = {
     "revoke-again": { on: masters, create: "forget", suffix: "number" },
     /** Asks a changed machine whether it still has its disk. Such a machine may lack the scripts, so it needs none. */
     "check-machine": { on: [...nodes, ...etcd] },
-    /** These two run once for each new disk. They have no delete, so nothing of the former machine reaches the new one. */
+    /** These two run once for each new disk. */
     "forget-former": { on: masters, create: "forget", suffix: "number" },
     rejoin: { on: workers, create: "join", suffix: "number" },
 
@@ -95,8 +75,6 @@ export const hostSteps = {
     prepare: { on: etcd, create: "prepare", update: "prepare", deliversScripts: true },
     "maintain-etcd": { on: etcd, create: "maintain-etcd", update: "maintain-etcd" },
     "join-etcd": { on: etcd, create: "join-etcd", joins: true },
-    "leave-etcd": { on: etcd, delete: "leave-etcd", hold: "leave-hold", deletedWith: "cluster" },
-    reset: { on: etcd, delete: "reset", hold: "hold" },
     /** Fails if a master cannot use an etcd on other hosts. */
     "check-etcd": { on: masters, create: "check-etcd", update: "check-etcd" },
     /** Tells an API server the members of an external etcd. */
@@ -105,8 +83,7 @@ export const hostSteps = {
         on: [...masters, ...etcd],
         create: "store-snapshots",
         update: "store-snapshots",
-        delete: "forget-snapshot-store",
-        deletedWith: "join",
+        undo: "forget-snapshot-store",
         outsideComponent: true,
     },
 
@@ -116,8 +93,6 @@ export const hostSteps = {
         on: balancers,
         create: "install-load-balancer",
         update: "install-load-balancer",
-        delete: "remove-load-balancer",
-        hold: "hold",
         deliversScripts: true,
     },
     /** Forwards to the master that initializes. Once masters have joined, the host ignores it. */
@@ -127,14 +102,12 @@ export const hostSteps = {
     /** Forwards to all masters, and the ports of `forward` to their nodes. */
     "back-ends": { on: balancers, create: "back-ends", update: "back-ends" },
     /** Accepts the VRRP packets of another load balancer. */
-    peer: { on: balancers, create: "add-peer", update: "add-peer", delete: "remove-peer", suffix: "address" },
+    peer: { on: balancers, create: "add-peer", update: "add-peer", undo: "remove-peer", suffix: "address" },
     "virtual-ip": {
         on: balancers,
         create: "virtual-ip",
         update: "virtual-ip",
-        delete: "leave-virtual-ip",
-        deletedWith: "cluster",
-        deletesFailed: true,
+        undo: "leave-virtual-ip",
         suffix: "address",
     },
 
@@ -167,10 +140,13 @@ export const clusterSteps = {
     "kubeadm-addons": { on: masters, update: "follow-addons" },
     "pki-spread-trust": { on: masters, create: "spread-trust", update: "spread-trust" },
     encryption: { on: masters, create: "encrypt-again", update: "encrypt-again" },
-    "deletion-guard": { on: masters, delete: "refuse-deletion", hold: "none" },
+    "deletion-guard": { on: masters, delete: "refuse-deletion" },
 } as const satisfies Record<string, Step>;
 
 export type HostStepName = keyof typeof hostSteps;
+export type UndoneStepName = {
+    [Name in HostStepName]: (typeof hostSteps)[Name] extends { undo: string } ? Name : never;
+}[HostStepName];
 export type ClusterStepName = keyof typeof clusterSteps;
 export type StepName = HostStepName | ClusterStepName;
 
@@ -184,11 +160,6 @@ export function hostStepsWhere(matches: (step: Step) => boolean | undefined): Ho
 export function scriptsOn(role: Role): string[] {
     const own = Object.values(steps).filter(({ on }) => on.includes(role));
     return [...new Set(own.flatMap((step) => [step.create, step.update, step.delete].flatMap((one) => one ?? [])))];
-}
-
-/** The steps whose delete connects to a host of this role when it is removed. */
-export function deletesOn(role: Role): HostStepName[] {
-    return hostStepsWhere((step) => step.on.includes(role) && step.delete !== undefined && step.deletedWith !== "join");
 }
 
 /** Reads a step's arguments back from the `update` that a state or a plan has for its resource. */

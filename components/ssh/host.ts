@@ -2,8 +2,17 @@ import * as pulumi from "@pulumi/pulumi";
 import { type DeliveredFile, listFile, stepInput } from "../hostFiles/delivery";
 import { hideField } from "../pulumi/hideFields";
 import { secretIfAny, withSecretsMarked } from "../pulumi/keepSecret";
-import { holdResource, stepResource } from "../pulumi/resourceNames";
-import { type HostStepName, hostSteps, type Step, type StepName, steps } from "../pulumi/steps";
+import { stepResource } from "../pulumi/resourceNames";
+import {
+    type HostStepName,
+    hostSteps,
+    type Role,
+    type Step,
+    type StepName,
+    steps,
+    type UndoneStepName,
+} from "../pulumi/steps";
+import type { NewRecord, Records } from "../state/records";
 import type { ConnectionArgs } from "./connection";
 import { allScripts, hostScripts, installScripts, runAfterFirstLine, runStep } from "./hostScripts";
 import type { HostStep } from "./hostStep";
@@ -27,8 +36,8 @@ export interface StepInputs {
     reported?: { by: HostStep; files(report: string): pulumi.Input<DeliveredFile[]> };
     /** Whether the next run must repeat the step. The promise may wait for earlier steps: `planned` ignores it. Default: no. */
     isProvisional?: Promise<boolean>;
-    deleteArgs?: (string | number)[];
-    deleteFiles?: pulumi.Input<DeliveredFile[]>;
+    /** For a row with `undo`: the arguments of that script, and whether it must not run. */
+    undo?: Pick<NewRecord, "args" | "lost">;
     /** The host that the resource is named after. Default: the one that runs it. */
     about?: string;
     /** For a row with `suffix`. */
@@ -36,14 +45,11 @@ export interface StepInputs {
 }
 
 /** A row of the table of steps, with the arguments after its scripts' names, and with what they get on stdin. */
-interface StepCall extends Pick<Step, "create" | "update" | "delete" | "deletesFailed" | "joins"> {
+interface StepCall extends Pick<Step, "create" | "update" | "delete" | "joins"> {
     updatesOnCreate?: Promise<boolean>;
     files?: pulumi.Input<DeliveredFile[]>;
-    deleteFiles?: pulumi.Input<DeliveredFile[]>;
     /** Those that it delivers. */
     scripts?: string[];
-    /** Full name of the hold for `delete`, and the script that it holds back. */
-    hold?: { resource: string; script?: string };
 }
 
 export interface Existing {
@@ -60,8 +66,10 @@ export interface HostArgs {
     runner?: StepRunner;
     /** The cluster that the steps are for: a host with a different id refuses them. Default: none, and no host refuses. */
     clusterId?: pulumi.Output<string>;
-    /** Resource that is deleted only with the whole cluster. Default: none */
-    wholeCluster?: pulumi.Resource;
+    /** Gets the records of the host and its steps. Default: it has none. */
+    records?: Records;
+    /** How often the host has been configured again after `lost: true`. With each time, its steps run again. Default: never */
+    returns?: Promise<number>;
     /** What has existed before this run. Default: nothing. */
     existing?: Promise<Existing>;
     /** Scripts that the host needs. Default: all. */
@@ -87,7 +95,7 @@ export class Host {
     private readonly elevation: Elevation;
     /** Stdin of a step without files. The steps share it, because Outputs are most of a large cluster's memory. */
     private readonly noFiles: pulumi.Output<string>;
-    private joined?: HostStep;
+    private saved?: { role: Role; record: pulumi.Stash };
 
     constructor(
         readonly name: string,
@@ -101,18 +109,38 @@ export class Host {
         hideField(this, "elevation");
     }
 
-    /** Registers the resource of a step, and its hold if it has a delete. */
+    /** Saves the host's record. Its steps follow that, and when it is deleted, the host leaves. */
+    record(role: Role, opts: pulumi.CustomResourceOptions): pulumi.Stash | undefined {
+        const record = this.addRecord({ role, returns: this.args.returns }, opts);
+        this.saved = record && { role, record };
+        return record;
+    }
+
+    /** Saves the record of a step that must be undone when it goes, even if it has failed. */
+    recordStep(
+        step: UndoneStepName,
+        { suffix, undo }: StepInputs,
+        opts: pulumi.CustomResourceOptions,
+    ): pulumi.Stash | undefined {
+        const { role, record } = this.saved ?? {};
+        // Nodes wait for the records of load balancers, which therefore wait for no step.
+        const after = role === "load-balancer" ? { parent: opts.parent } : opts;
+        const options = pulumi.mergeOptions(after, { dependsOn: record });
+        return role && this.addRecord({ role, step, suffix: suffix?.toString(), ...undo }, options);
+    }
+
+    /** Registers the resource of a step. */
     register(name: StepName, inputs: StepInputs, opts: pulumi.CustomResourceOptions): HostStep {
         const step = steps[name];
-        const others = { join: this.joined, cluster: this.args.wholeCluster };
-        const deletedWith = step.deletedWith && others[step.deletedWith];
         const { planned } = this.args;
-        // All other steps follow a host's first one.
-        const dependsOn = step.deliversScripts && planned?.mayBegin.then(() => opts.dependsOn ?? []);
+        const record = step.undo
+            ? this.recordStep(name as UndoneStepName, inputs, opts)
+            : step.deliversScripts && this.saved?.record;
         const call = this.callOf(name, inputs);
         const args = this.runnerArgs(call);
-        const options = { deletedWith, ...opts, ...(dependsOn && { dependsOn }) } as pulumi.CustomResourceOptions;
-        const resource = this.add(this.resourceOf(name, inputs), call, options, this.marked(args, call, inputs));
+        // All other steps follow a host's first one, and that follows its record.
+        const options = record ? pulumi.mergeOptions(opts, { dependsOn: record }) : opts;
+        const resource = this.runner(this.resourceOf(name, inputs), this.marked(args, call, inputs), options);
         planned?.add({
             host: this.name,
             step: name,
@@ -122,9 +150,6 @@ export class Host {
             args: (reportOf) =>
                 inputs.reported || this.args.rebuilds ? this.predictedArgs(name, inputs, reportOf) : args,
         });
-        if (step.joins) {
-            this.joined = resource;
-        }
         return resource;
     }
 
@@ -181,64 +206,37 @@ export class Host {
         reportOf = ({ stdout }: HostStep): pulumi.Input<string> => stdout,
     ): StepCall {
         const step = steps[name];
-        const { cluster, existing, scripts } = this.args;
-        const { args = [], deleteArgs = [], reported, deleteFiles } = inputs;
+        const { existing, scripts } = this.args;
+        const { args = [], reported } = inputs;
         const isRunning = ({ isInitialized, joined }: Existing): boolean =>
             name in hostSteps ? joined.has(this.name) : isInitialized;
         const later = reported && pulumi.output(reportOf(reported.by)).apply((report) => reported.files(report ?? ""));
         const files = later ? pulumi.all([inputs.files ?? [], later]).apply((all) => all.flat()) : inputs.files;
-        const hold = step.delete && holdResource(cluster, this.name, this.resourceOf(name, inputs), step.hold);
         return {
             create: step.create && [step.create, ...args].join(" "),
             update: step.update && [step.update, ...args].join(" "),
-            delete: step.delete && [step.delete, ...deleteArgs].join(" "),
-            deletesFailed: step.deletesFailed,
+            delete: step.delete,
             joins: step.joins,
             updatesOnCreate: step.update && !step.create ? existing?.then(isRunning) : undefined,
             files,
-            deleteFiles,
             scripts: step.deliversScripts ? (scripts ?? allScripts()) : undefined,
-            // Nodes and etcd members have the same hold against leaving.
-            hold: hold ? { resource: hold, script: step.hold === "leave-hold" ? "leave" : undefined } : undefined,
         };
     }
 
-    private add(resource: string, call: StepCall, opts: pulumi.CustomResourceOptions, ofStep: StepArgs): HostStep {
-        const step = this.runner(resource, ofStep, opts);
-        if (call.hold) {
-            const { parent, deletedWith, retainOnDelete } = opts;
-            const subject = `${this.name} ${call.hold.script ?? call.delete}`;
-            const hold = `hold ${subject}`;
-            const args = this.runnerArgs({ create: hold, update: hold, delete: `release ${subject}` });
-            this.runner(
-                call.hold.resource,
-                { ...args, deletesFailed: true, atomic: true },
-                // Pulumi releases the hold before it deletes the step. A replaced hold is in force again before Pulumi deletes
-                // the other replaced resources, at the end of the run.
-                { parent, deletedWith, retainOnDelete, dependsOn: step, deleteBeforeReplace: true },
-            );
-        }
-        return step;
+    private addRecord(own: Omit<NewRecord, "host">, opts: pulumi.CustomResourceOptions): pulumi.Stash | undefined {
+        const { records, clusterId, rebuilds, access } = this.args;
+        // Until a new disk is accepted, the former machine can still leave with the former login.
+        const cluster = pulumi.all([clusterId, rebuilds]).apply(([id]) => id);
+        const login = pulumi.secret({ connection: access.connection(this.name), elevation: this.elevation });
+        return records?.add({ cluster, host: this.name, ...own, login }, opts);
     }
 
-    private runnerArgs(call: StepCall): StepArgs {
-        const {
-            create,
-            update,
-            delete: last,
-            deletesFailed,
-            joins,
-            files,
-            deleteFiles,
-            scripts,
-            updatesOnCreate,
-        } = call;
+    private runnerArgs({ create, update, delete: last, joins, files, scripts, updatesOnCreate }: StepCall): StepArgs {
         const command = (
             script: string | undefined,
             start = scripts ? runAfterFirstLine : runStep,
         ): string | undefined => script && asRoot(start(script), this.elevation);
         const stdin = files ? this.stdinOf(files) : this.noFiles;
-        const isRepeatable = create !== undefined && update !== undefined;
         return this.withLogin({
             create: command(create),
             ...(updatesOnCreate && {
@@ -246,31 +244,31 @@ export class Host {
             }),
             ...(joins ? { update: hasJoined, once: true } : { update: command(update) }),
             delete: command(last, runStep),
-            deletesFailed,
             stdin: scripts ? withScripts(scripts, stdin) : stdin,
             ...(scripts &&
                 create && {
                     first: { script: create.split(" ")[0], elevation: this.elevation, isBooting: this.args.isBooting },
                 }),
-            ...((last || isRepeatable) && { lastStdin: deleteFiles ? this.stdinOf(deleteFiles) : this.noFiles }),
         });
     }
 
     private stdinOf(files: pulumi.Input<DeliveredFile[]>): pulumi.Output<string> {
+        const { clusterId, rebuilds, returns } = this.args;
+        const counter = (name: string, count?: number): DeliveredFile[] =>
+            count ? [listFile(name, [`${count}`])] : [];
         const stdin = pulumi
-            .all([this.args.clusterId, files, this.args.rebuilds])
-            .apply(([id, known, rebuilds]) =>
-                stepInput(id, rebuilds ? [...known, listFile("rebuilds", [`${rebuilds}`])] : known),
+            .all([clusterId, files, rebuilds, returns])
+            .apply(([id, known, disks, times]) =>
+                stepInput(id, [...known, ...counter("rebuilds", disks), ...counter("returns", times)]),
             );
         return secretIfAny(stdin, /^cluster\.(?!containerd\b)/);
     }
 
     /** Adds the host's connection, and what sudo reads from stdin. */
-    private withLogin({ stdin = "", lastStdin, ...commands }: Omit<StepArgs, "connection" | "brief">): StepArgs {
+    private withLogin({ stdin = "", ...commands }: Omit<StepArgs, "connection" | "brief">): StepArgs {
         return {
             ...commands,
             stdin: stdinFor(stdin, this.elevation),
-            ...(lastStdin !== undefined && { lastStdin: stdinFor(lastStdin, this.elevation) }),
             brief: this.args.brief,
             connection: withSecretsMarked(this.args.access.connection(this.name)),
         };

@@ -34,11 +34,6 @@ export class NotReached extends Error {
     get failedAt(): FailedAt {
         return failedAtOf(this.cause as Error);
     }
-
-    /** Whether the host or its bastion runs, but has refused the last login. */
-    get isRefused(): boolean {
-        return this.cause instanceof RefusedLogin;
-    }
 }
 
 /** What is known of a command before its login, too. */

@@ -11,11 +11,8 @@ const folder = join(__dirname, "..", "..", "hosts");
 /** Folder of the scripts on a host. */
 export const scriptsFolder = "/usr/local/lib/kubeadm-ha";
 
-/**
- * Scripts that have no row in the table of steps: those of holds, and those that people run on a host. A worker's host may have
- * been a master of another cluster.
- */
-const onWorkers = ["hold", "release", "accept-changes", "delete-retained", "undo-reset"];
+/** Scripts that people run on a host. A worker's host may have been a master of another cluster. */
+const onWorkers = ["accept-changes", "delete-retained", "reset", "undo-reset"];
 
 const archives = new Map<string, Promise<string>>();
 

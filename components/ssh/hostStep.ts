@@ -14,12 +14,8 @@ export interface HostStepArgs {
     update?: pulumi.Input<string | undefined>;
     /** Command that runs when the resource is deleted. Default: none. */
     delete?: pulumi.Input<string | undefined>;
-    /** Whether `delete` also runs if `create` has failed on the host. Default: no. */
-    deletesFailed?: boolean;
-    /** Stdin of `create` and, without `once`, of `update`. */
+    /** Stdin of `create`, of `delete` and, without `once`, of `update`. */
     stdin?: pulumi.Input<string>;
-    /** Stdin of `delete`. */
-    lastStdin?: pulumi.Input<string>;
     /** Whether `update` gets no stdin, and does not run if that changes. */
     once?: boolean;
     /** Whether previews name the changed files, but do not show their text. */

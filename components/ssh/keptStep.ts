@@ -20,7 +20,7 @@ const createOfReplacement = "false";
 
 /**
  * Registers a step of the state so that it keeps its inputs, and nothing runs. A replacement does not get those inputs, so its create
- * must fail: otherwise Pulumi would delete the former step and its hold, which wipes the host. The plugin refuses that create, and a
+ * must fail: otherwise the state would lose what the host has. The plugin refuses that create, and a
  * Command fails at the key before it connects.
  * @param type that of the state
  */

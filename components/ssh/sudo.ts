@@ -3,7 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 /** How a step becomes root: it logs in as root, or uses sudo without or with a password. */
 export type Elevation = { how: "root" | "passwordless" } | { how: "password"; password: pulumi.Input<string> };
 
-/** How the commands of all versions begin that need a password. */
+/** How the commands begin that need a password. */
 const readsPassword = "IFS= read -r p; ";
 
 /** How the refusal of a host begins whose sudo would write keys to its log. */
@@ -48,14 +48,6 @@ export function asRoot(command: string, { how }: Elevation): string {
         case "password":
             return `sh -c '${withPassword}' ${command}`;
     }
-}
-
-/** Finds out from a command and its stdin how the step becomes root: the reverse of `asRoot` and `stdinFor`. */
-export function elevationOf(command: string, stdin: string): Elevation {
-    if (command.startsWith(`sh -c '${readsPassword}`)) {
-        return { how: "password", password: stdin.split("\n", 1)[0] };
-    }
-    return { how: command.includes("sudo -n ") ? "passwordless" : "root" };
 }
 
 /** The command's stdin, after the lines that sudo reads. */

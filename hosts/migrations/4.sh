@@ -5,6 +5,9 @@ set -euo pipefail
 # It counted how often `drift: true` had asked to revert changes by hand.
 rm -f /var/lib/kubeadm-ha/settings-reverts
 
+# They have held stored deletes back. The former scripts still need them while a command only visits.
+if [ "$STEP_INSTALLED" = "${STEP_LIB%/*}" ]; then rm -rf /var/lib/kubeadm-ha/holds; fi
+
 # A new load balancer made no record in its first step, so its second step took the units for possible edits.
 if [ -e "$accepted_edits" ] && ! compgen -G "${STEP_LOG%/*}/accept-changes.log*" >/dev/null; then
   sed -Ei '/\/kubeadm-ha-(load-balancer|health-check)\.service\t.*\tunknown$/d' "$accepted_edits"

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Releases up to 0.6.0 do not ask for a host's format. Those before 0.3.0 know no holds, and would remove this host. The commands of
+# Releases up to 0.6.0 do not ask for a host's format. Those before 0.3.0 would remove this host. The commands of
 # those before 0.6.0 accept any state, and would leave scripts without today's guards. All begin by overwriting the scripts, which fails while
 # those are immutable. The releases from 0.3.0 on clear that attribute, so the scripts are append-only, too.
 # Source: chattr(1)

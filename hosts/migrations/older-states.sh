@@ -1,14 +1,10 @@
 # shellcheck shell=bash
-# The deletes that states before format 2 have stored. They reach today's scripts if a host leaves before its steps are updated.
+# The deletes that states before format 4 have stored. They reach today's scripts from a former stack, or from a backup of a state.
 
 . "$STEP_LIB/core/cluster-id.sh"
 
-# They have the stdin of their create, whose first line has the scripts.
+# Before format 2, they have the stdin of their create, whose first line has the scripts.
 skip_stored_scripts() { [[ -z $STEP_FIRST_LINE || $STEP_FIRST_LINE == '#'* ]] || read_first_line; }
 
-# Those of 0.1.0 have no cluster id, but begin with the cluster's CA.
-resets_other_cluster() {
-  [[ $STEP_NAME == reset && $STEP_FIRST_LINE == '#file '* ]] || return 1
-  (. "$STEP_LIB/core/receive.sh" && receive_file) || fail
-  (. "$STEP_LIB/node/state.sh" && is_of_other_cluster)
-}
+# These have kept a replacement from running a delete. A delete now lacks consent anyway (lib/core/consent.sh).
+is_former_step() { [[ $STEP_NAME == @(hold|release) ]]; }

@@ -7,6 +7,9 @@ set -euo pipefail
 
 readonly address=$1 port=$2
 
+# If the step `virtual-ip` never began here, the address may be that of another program.
+[ -e "$keepalived_conf" ] || exit 0
+
 if ! has_address "$address"; then
   run systemctl stop kubeadm-ha-virtual-ip || true
 elif [ -n "$(peer_addresses)" ] && leads_to_cluster 127.0.0.1 "$port" 5 && is_used_by_nodes src "$address"; then

@@ -237,5 +237,6 @@ refuse_unfit_files
 finish_interrupted_work
 update_running_node
 install_node
+rm -f "$nothing_to_retain" # of a reset that was interrupted and taken back
 say "is prepared for Kubernetes $KUBERNETES_VERSION"
 if [ "$RESET" = yes ]; then echo "prepared=$(date +%s)"; fi # makes the step check-join run again

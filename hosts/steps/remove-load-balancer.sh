@@ -1,7 +1,6 @@
 # remove-load-balancer: stops the services and removes their files; nginx stays installed.
 set -euo pipefail
 . "$STEP_LIB/core/cluster-id.sh"
-. "$STEP_LIB/core/hold.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/load-balancer/forward-service.sh"
 . "$STEP_LIB/system/firewall.sh"
@@ -17,6 +16,5 @@ rm -f /etc/needrestart/conf.d/kubeadm-ha.conf /etc/kubeadm-ha/{nginx,keepalived}
 run systemctl daemon-reload
 rm -rf /var/lib/kubeadm-ha/{serves-joined-masters,{,last-}maintenance-of-load-balancer} /etc/kubeadm-ha/virtual-ip-peers
 close_firewall load-balancer
-drop_holds
 drop_cluster_id
 say "is no longer a load balancer"

@@ -3,7 +3,6 @@
 set -euo pipefail
 . "$STEP_LIB/core/cluster-id.sh"
 . "$STEP_LIB/core/edits.sh"
-. "$STEP_LIB/core/hold.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/etcd/snapshot-timer.sh"
 . "$STEP_LIB/node/identity.sh"
@@ -21,24 +20,11 @@ stop_etcd() {
   remove_control_plane_pods
 }
 
-# A worker joins without waiting for the upgrades of others, so a failed run may have ended before it created the resource
-# that makes this worker leave. Then that resource's hold has never run.
-delete_node_that_cannot_leave() {
-  read_hold leave
-  [ "$hold_state" = unknown ] && has_marker && [ -s "$kubelet_kubeconfig" ] || return 0
-  . /etc/kubeadm-ha/host.conf
-  [ "$ROLE" = worker ] || return 0
-  run systemctl stop kubelet || true
-  run kubectl --kubeconfig "$kubelet_kubeconfig" --request-timeout=10s delete node "$NODE_NAME" --ignore-not-found --wait=false \
-    || say "could not delete its Node. If the cluster stays, run 'kubectl delete node $NODE_NAME'"
-}
-
 if is_foreign; then
   # Its adoption has failed, or it has joined a different cluster by hand.
   say "is a node that this program has neither created nor adopted, and stays in its cluster"
 else
   say "removes the cluster from this host (kubeadm reset)"
-  delete_node_that_cannot_leave
   if has_data_to_retain; then stop_etcd; fi
   # A host that leaves a cluster has left etcd already (step leave). If the whole cluster is deleted, members must not
   # wait for one another: kubeadm would need a quorum that no longer exists.
@@ -51,5 +37,4 @@ end_together_again
 remove_swap_drop_in # after a boot, a kubelet without a cluster starts again and again
 unschedule_snapshots
 rm -f /etc/kubeadm-ha/snapshot-store.conf{,.new}
-drop_holds
 drop_cluster_id

@@ -11,7 +11,7 @@ const each = process.env.MISTAKES ? new RegExp(process.env.MISTAKES) : undefined
 const runner = process.env.RUNNER ?? "plugin";
 
 const isKey = (urn) => /(::slip-id|-ca|ca-key|service-account-key|encryption-key|snapshot-key)$/.test(urn);
-const isRefused = (urn) => /-(node|leave-etcd|deletion-guard)$/.test(urn);
+const isRefused = (urn) => urn.endsWith("-deletion-guard");
 const nameOf = (urn) => urn.split("::").at(-1);
 const withOption = (option, urns) => urns.flatMap((urn) => [option, urn]);
 
@@ -22,8 +22,6 @@ describe(`mistakes in Pulumi commands, with the engine, the hosts' guards and ru
     let cluster: StandInCluster;
     let hosts = [];
     let urns: string[];
-    /** Steps that some resource runs when it is deleted. */
-    let deletes: string[];
     let olderState: string;
 
     before(async () => {
@@ -41,7 +39,6 @@ describe(`mistakes in Pulumi commands, with the engine, the hosts' guards and ru
         cluster.stack.upOrThrow();
         const { resources } = JSON.parse(cluster.stack.export()).deployment;
         urns = resources.filter(({ custom, type }) => custom && !type.includes(":providers:")).map(({ urn }) => urn);
-        deletes = resources.flatMap(({ outputs }) => /\/step (\S+)/.exec(outputs?.delete)?.[1] ?? []);
         for (const host of hosts) {
             host.write("ran", "");
         }
@@ -58,7 +55,7 @@ describe(`mistakes in Pulumi commands, with the engine, the hosts' guards and ru
         },
     };
     for (const [command, prepare] of Object.entries(replacements)) {
-        it(`${command} of a step or certificate undoes nothing`, () =>
+        it(`${command} of a step, record or certificate undoes nothing`, () =>
             forGroups(
                 (urn) => !isKey(urn) && !isRefused(urn),
                 (chosen) => {
@@ -67,7 +64,7 @@ describe(`mistakes in Pulumi commands, with the engine, the hosts' guards and ru
                 },
             ));
 
-        it(`${command} of a membership is refused`, () =>
+        it(`${command} of the deletion guard is refused`, () =>
             forGroups(isRefused, (chosen) => {
                 const options = prepare(chosen);
                 twice(() => fails(/what to do: .*without --replace.*untaint/, "up", ...options));
@@ -81,12 +78,62 @@ describe(`mistakes in Pulumi commands, with the engine, the hosts' guards and ru
             ));
     }
 
-    it("runs a replaced step again, and skips its delete if that is left over for a later run", () => {
-        fails(/does not leave/, "up", "--replace", "**-m1-*");
+    it("runs a replaced step again, and undoes nothing if the old record is left over for a later run", () => {
+        hosts[2].write("scripts/steps/maintain.sh", "exit 1");
+        fails(/slip-m1-node/, "up", "--replace", "**-m1-*");
         assert.match(hosts[2].read("ran"), /prepare/);
         assert.match(cluster.stack.export(), /"delete": true/);
-        assert.match(succeeds("up", "--replace", "**-hold"), /skips reset/);
+        hosts[2].write("scripts/steps/maintain.sh", "");
+        succeeds("up");
+        assert.doesNotMatch(cluster.stack.export(), /"delete": true/);
         assertNothingUndone();
+    });
+
+    it("stores no command for a deletion, except the guard's", () => {
+        const { resources } = JSON.parse(cluster.stack.export("--show-secrets")).deployment;
+        const commands = resources.flatMap(({ inputs, outputs }) =>
+            [inputs?.delete ?? [], outputs?.delete ?? []].flat(),
+        );
+        assert.deepEqual([...new Set(commands.map((command) => /\/step (.*)/.exec(command)[1]))], ["refuse-deletion"]);
+    });
+
+    it("deletes nothing in a destroy without --run-program, and names that option", () => {
+        twice(() => assert.match(cluster.stack.pulumi(["destroy", "--yes", "--skip-preview"]).output, /--run-program/));
+        assertAllInState();
+        assertNothingUndone();
+    });
+
+    it("deletes nothing of a cluster that the program no longer has", () => {
+        const program = join(cluster.stack.folder, "index.js");
+        const before = readFileSync(program);
+        writeFileSync(program, "");
+        try {
+            fails(/slip-remove-host/, "up");
+            assertAllInState();
+            fails(/slip-remove-host/, "up", "--continue-on-error");
+            fails(/slip-remove-host/, "destroy");
+        } finally {
+            writeFileSync(program, before);
+        }
+        succeeds("up");
+        assertNothingUndone();
+    });
+
+    it("keeps a host whose successor fails, also with --continue-on-error", () => {
+        configure({ workers: [{ name: "w2", host: "127.0.0.22", hostKey: cluster.hosts.hostKey }] });
+        fails(/slip-w2-host/, "up", "--continue-on-error"); // that host has no scripts
+        assertAllInState();
+        assertNothingUndone();
+    });
+
+    it("tells a removal to run 'pulumi up' with a changed key first, and not that the host is lost", () => {
+        const state = JSON.parse(cluster.stack.export("--show-secrets"));
+        const { inputs } = state.deployment.resources.find(({ urn }) => urn.endsWith("-w1-record"));
+        const login = JSON.parse(inputs.input.login.plaintext);
+        login.connection.user = "former";
+        inputs.input.login.plaintext = JSON.stringify(login);
+        cluster.stack.import(JSON.stringify(state));
+        assert.doesNotMatch(fails(/run 'pulumi up' with the new one/, "destroy"), /lost/);
     });
 
     it("refuses --replace '**', and asks no host about a key that was replaced without a preview", () => {
@@ -108,10 +155,7 @@ describe(`mistakes in Pulumi commands, with the engine, the hosts' guards and ru
             (chosen) => {
                 const options = [...withOption("--target", chosen), "--target-dependents"];
                 twice(() => fails(/what to do: to remove a host, delete its entry/, "destroy", ...options));
-                assert.deepEqual(
-                    urns.filter((urn) => !cluster.stack.stateFile().includes(`"${urn}"`)),
-                    [],
-                );
+                assertAllInState();
             },
         ));
 
@@ -138,11 +182,38 @@ describe(`mistakes in Pulumi commands, with the engine, the hosts' guards and ru
 
     it("refuses a component that is renamed without an alias, until that is undone", () => {
         nameComponent("renamed");
-        twice(() => fails(/renamed the component or the project/, "up"));
-        fails(/so no host leaves/, "up", "--continue-on-error");
+        twice(() => fails(/belongs to the cluster slip .* renamed the component/, "up"));
+        fails(/renamed the component/, "up", "--continue-on-error");
         nameComponent("slip");
         succeeds("up");
         assertNothingUndone();
+    });
+
+    it("refuses to give a host's name another role", () => {
+        const w1 = { name: "w1", host: "127.0.0.21", hostKey: cluster.hosts.hostKey };
+        configure({ workers: [], loadBalancers: [{ ...w1, name: "lb", host: "127.0.0.9" }, w1] });
+        fails(/w1 has the role worker/, "preview");
+    });
+
+    it("completes a removal that has failed in the run that renamed the cluster", () => {
+        const program = join(cluster.stack.folder, "index.js");
+        const before = readFileSync(program);
+        const script = hosts[3].read("scripts/step");
+        const settings = { ...configure({ workers: [] }), s3SecretAccessKey: "not-a-real-key" };
+        const args = `"renamed", ${JSON.stringify(settings)}, { aliases: [{ name: "slip" }] }`;
+        writeFileSync(
+            program,
+            `module.exports = async () => void (await require("kubeadm-ha").KubeadmCluster.create(${args}));`,
+        );
+        try {
+            hosts[3].write("scripts/step", "exit 1");
+            fails(/error: .*w1: /, "up");
+            hosts[3].write("scripts/step", script);
+            succeeds("up");
+        } finally {
+            writeFileSync(program, before);
+        }
+        assert.equal(undone()[3], "leave reset");
     });
 
     it("refuses a renamed project", () => {
@@ -168,7 +239,7 @@ describe(`mistakes in Pulumi commands, with the engine, the hosts' guards and ru
         fails(/protect: false/, "destroy", "--continue-on-error");
         fails(/protect: false/, "destroy", "--exclude-protected");
         // The engine prints the errors of different resources in random order.
-        const { output } = cluster.stack.pulumi(["destroy", "--yes", "--non-interactive"]);
+        const { output } = cluster.stack.pulumi(["destroy", "--run-program", "--yes", "--non-interactive"]);
         assert.match(output, /because it is protected/);
         assert.match(output, /preview failed/);
         assert.deepEqual(undone(), ["", "", "", "leave reset", ""]);
@@ -178,16 +249,26 @@ describe(`mistakes in Pulumi commands, with the engine, the hosts' guards and ru
     });
 
     it("destroys the cluster after replacements", () => {
-        succeeds("up", "--replace", "**-host", "--replace", "**-hold");
+        succeeds("up", "--replace", "**-host", "--replace", "**-record");
         succeeds("destroy");
-        const balancer = "remove-peer remove-load-balancer";
+        const balancer = "remove-load-balancer";
         assert.deepEqual(undone(), [balancer, balancer, "reset", "reset", "reset"]);
     });
 
     it("resets the other hosts with 'destroy --continue-on-error' if one fails", () => {
         hosts[3].write("scripts/step", "exit 1");
-        fails(/\(slip-w1-[a-z-]+\):\n +error/, "destroy", "--continue-on-error");
-        assert.deepEqual(undone().slice(2), ["reset", "", "reset"]);
+        fails(/error: .*w1: /, "destroy", "--continue-on-error");
+        assert.deepEqual(undone().slice(2, 4), ["reset", ""]);
+    });
+
+    it("completes a destroy that has failed, and resets no host twice", () => {
+        const script = hosts[3].read("scripts/step");
+        hosts[3].write("scripts/step", "exit 1");
+        fails(/error: .*w1: /, "destroy");
+        hosts[3].write("scripts/step", script);
+        succeeds("destroy");
+        const balancer = "remove-load-balancer";
+        assert.deepEqual(undone(), [balancer, balancer, "reset", "reset", "reset"]);
     });
 
     function configure(changes = {}) {
@@ -202,7 +283,9 @@ describe(`mistakes in Pulumi commands, with the engine, the hosts' guards and ru
             snapshots: { s3: { endpoint: "https://127.0.0.7", bucket: "snapshots", accessKeyId: "id" } },
         };
         const secrets = { s3SecretAccessKey: "not-a-real-key" };
-        cluster.stack.configure({ cluster: cluster.config({ ...settings, ...changes }, ["m1"]), secrets });
+        const config = cluster.config({ ...settings, ...changes }, ["m1"]);
+        cluster.stack.configure({ cluster: config, secrets });
+        return config;
     }
 
     function forGroups(select, test) {
@@ -229,8 +312,16 @@ describe(`mistakes in Pulumi commands, with the engine, the hosts' guards and ru
         const steps = (host) => host.read("ran").split("\n");
         return hosts.map((host) =>
             steps(host)
-                .filter((step) => deletes.includes(step))
+                .filter((step) => /^(leave|reset|remove-|uncordon|forget-snapshot-store)/.test(step))
                 .join(" "),
+        );
+    }
+
+    function assertAllInState() {
+        const state = cluster.stack.stateFile();
+        assert.deepEqual(
+            urns.filter((urn) => !state.includes(`"${urn}"`)),
+            [],
         );
     }
 
@@ -250,6 +341,9 @@ describe(`mistakes in Pulumi commands, with the engine, the hosts' guards and ru
 
     function run(args) {
         const unattended = { preview: [], state: ["--yes"] }[args[0]] ?? ["--yes", "--skip-preview"];
+        if (args[0] === "destroy") {
+            unattended.push("--run-program");
+        }
         return cluster.stack.pulumi([...args, ...unattended, "--non-interactive", "--color", "never"]);
     }
 

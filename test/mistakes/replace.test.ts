@@ -1,7 +1,7 @@
 import { strict as assert } from "node:assert";
 import { join } from "node:path";
 import { nameInUrn } from "../../components/pulumi/nameInUrn";
-import { holdResource, kindOf } from "../../components/pulumi/resourceNames";
+import { kindOf } from "../../components/pulumi/resourceNames";
 import { type HostStepName, hostStepsWhere, steps } from "../../components/pulumi/steps";
 import { guardedHosts } from "../support/engine/guardedHosts";
 import { StandInCluster } from "../support/engine/standInCluster";
@@ -10,27 +10,21 @@ const [active, drained, paused] = ["w1", "w2", "w3"];
 const workers = [active, drained, paused];
 const addressOf = (worker: string) => `127.0.0.2${worker[1]}`;
 
-/** The steps whose resources a worker can have. Only an adopted cluster has `containerd`, which has no delete. */
+/** The steps whose resources a worker can have. Only an adopted cluster has `containerd`. */
 const ofWorker: HostStepName[] = [
     ...hostStepsWhere(({ on }) => on.includes("worker")).filter((name) => name !== "containerd"),
     "forget-former",
 ];
-const holdOf = (name: HostStepName) => holdResource("c", "w", `c-w-${name}`, steps[name].hold).slice("c-w-".length);
-const withDelete = ofWorker.filter((name) => steps[name].delete);
-const all = [...ofWorker, ...withDelete.map(holdOf), "machine", "paused"];
+const all = [...ofWorker, "record", "machine", "paused"];
 
-/** Their replacement runs a delete, or decides whether one runs. */
-const deleting = withDelete
-    .flatMap((name) => [name, holdOf(name), steps[name].deletedWith])
-    .filter((kind) => all.includes(kind));
+/** Their replacement deletes a record. */
+const deleting = ["record", ...ofWorker.filter((name) => steps[name].undo)];
 const others = all.filter((kind) => !deleting.includes(kind));
 
-/** Each has the kinds that one run replaces. Those without a delete share a run, unless MISTAKES is set. */
+/** Each has the kinds that one run replaces. Those without a record share a run, unless MISTAKES is set. */
 const cases: string[][] = [
-    ...[...new Set(deleting)].map((kind) => [kind]),
+    ...deleting.map((kind) => [kind]),
     ...(process.env.MISTAKES ? others.map((kind) => [kind]) : [others]),
-    // A refused `node` keeps the run from its hold, so all together do not cover these.
-    withDelete.filter((name) => name !== "node").flatMap((name) => [name, holdOf(name)]),
     all,
 ];
 
@@ -78,17 +72,10 @@ for (const runner of ["command", "plugin"] as const) {
         }
 
         function assertNothingUndone() {
-            const deletes: string[] = withDelete.map((name) => steps[name].delete);
+            const deletes = ["leave", "reset", "uncordon"];
             assert.deepEqual(
                 workers.map((worker) => ran(worker).filter((step) => worker === paused || deletes.includes(step))),
                 [[], [], []],
-            );
-            const holds = hosts.flatMap((host) =>
-                ["leave", "reset"].map((name) => `${host.read(`var/lib/kubeadm-ha/holds/node/${name}`)}`),
-            );
-            assert.deepEqual(
-                holds.filter((hold) => !hold.startsWith("held,")),
-                [],
             );
         }
 
@@ -119,12 +106,8 @@ for (const runner of ["command", "plugin"] as const) {
 
         for (const kinds of cases) {
             it(`undoes nothing: ${kinds === all ? "all together" : kinds.join(", ")}`, () => {
-                // With the option, one worker's refusal does not keep the engine from the others. But Pulumi 3.279 hangs with it
-                // if the delete before a replacement fails, as that of `node` does.
-                const runs = kinds.includes("node")
-                    ? workers.map((worker) => replacing(urnsOf(kinds, [worker])))
-                    : [["--continue-on-error", ...replacing(urnsOf(kinds))]];
-                const output = runs.map((options) => cluster.stack.up(...options).output).join("\n");
+                // With the option, the paused worker's refusal does not keep the engine from the others.
+                const { output } = cluster.stack.up("--continue-on-error", ...replacing(urnsOf(kinds)));
                 for (const worker of workers.filter((one) => urnsOf(kinds, [one]).length > 0)) {
                     assert.match(output, new RegExp(`^ *(\\+\\+|--|\\+-) +\\S+ swap-${worker}-`, "m"));
                 }
@@ -143,7 +126,7 @@ for (const runner of ["command", "plugin"] as const) {
         });
 
         it("is refused in the preview for the paused one", () => {
-            const { status, output } = cluster.stack.pulumi(["preview", ...replacing(urnsOf(["host", "hold"]))]);
+            const { status, output } = cluster.stack.pulumi(["preview", ...replacing(urnsOf(["host", "record"]))]);
             assert.notEqual(status, 0, output);
             assert.deepEqual(
                 [...new Set(output.match(/\w+(?= is paused, so its steps cannot be replaced)/g))],

@@ -89,19 +89,12 @@ describe("planned changes", function () {
 
         it("deletes no master with 'pulumi destroy --target' for a worker and its dependents", () => {
             const urn = /urn:[^"]*::plan-w1-host/.exec(cluster.stack.export())?.[0] as string;
-            const options = ["--target", urn, "--target-dependents", "--preview-only"];
+            const options = ["--run-program", "--target", urn, "--target-dependents", "--preview-only"];
             const { output } = cluster.stack.pulumi(["destroy", ...options, "--non-interactive", "--color", "never"]);
             const deleted = [...output.matchAll(/ - +\S+:\S+ (\S+) delete/g)].map(([, name]) => name);
             assert.deepEqual(
                 [...new Set(deleted)].sort(),
-                [
-                    "plan-deletion-guard",
-                    "plan-w1-hold",
-                    "plan-w1-host",
-                    "plan-w1-join",
-                    "plan-w1-leave-hold",
-                    "plan-w1-node",
-                ],
+                ["plan-deletion-guard", "plan-w1-host", "plan-w1-join", "plan-w1-node"],
                 output,
             );
         });

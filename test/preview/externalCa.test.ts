@@ -38,7 +38,7 @@ describe("planned changes with user-provided CAs", function () {
         );
         const made = JSON.parse(cluster.stack.export()).deployment.resources.map(({ urn }: { urn: string }) => urn);
         assert.deepEqual(
-            made.filter((urn: string) => /::plan-(m2-|\w+-join|first-master-found)/.test(urn)),
+            made.filter((urn: string) => /::plan-(m2-(?!record)|\w+-join|first-master-found)/.test(urn)),
             [],
         );
         cas.fallIll();

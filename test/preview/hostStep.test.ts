@@ -1,7 +1,8 @@
 import { strict as assert } from "node:assert";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { hostStepType } from "../../components/pulumi/pluginTypes";
+import { nameInUrn } from "../../components/pulumi/nameInUrn";
+import { hostStepType, stashType } from "../../components/pulumi/pluginTypes";
 import { withoutResources } from "../support/engine/earlierState";
 import { StandInCluster } from "../support/engine/standInCluster";
 
@@ -35,22 +36,22 @@ describe("steps of this project's plugin (package/hostStep.ts)", function () {
     it("need less than 20 KB of state for a worker, which has no certificate and no scripts", () => {
         cluster.stack.upOrThrow();
         const steps = stepsOfWorker(cluster.stack.export());
-        assert.equal(steps.length, 5);
+        assert.equal(steps.length, 4);
         const size = steps.reduce((sum, step) => sum + JSON.stringify(step).length, 0);
         assert.ok(size < 20_000, `${size} bytes`);
-        const [hold, host, join, leaveHold, node] = stepsOfWorker(cluster.stack.export("--show-secrets")).map((one) =>
+        const [host, join, node, record] = stepsOfWorker(cluster.stack.export("--show-secrets")).map((one) =>
             JSON.stringify(one),
         );
-        assert.doesNotMatch(hold + host + join + leaveHold + node, /CERTIFICATE|client-key|#!/);
-        assert.doesNotMatch(join, /PRIVATE KEY/);
+        assert.doesNotMatch(host + join + node + record, /CERTIFICATE|client-key|#!/);
+        assert.doesNotMatch(host + join + node, /PRIVATE KEY/);
     });
 
-    it("need four connections for a new worker, three to check the result, and none for a new login key", () => {
+    it("need two connections for a new worker, three to check the result, and none for a new login key", () => {
         const before = cluster.hosts.connections();
         cluster.configure(cluster.config({}, undefined, ["w1", "w2"]));
         cluster.stack.upOrThrow("--target", "**-w2**", "--target-dependents");
-        assert.equal(cluster.hosts.connections() - before, 4 + 3);
-        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.22").sort(), ["hold", "hold", "join", "prepare"]);
+        assert.equal(cluster.hosts.connections() - before, 2 + 3);
+        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.22").sort(), ["join", "prepare"]);
 
         const earlier = cluster.hosts.stepsOn(address);
         const ssh = { port: cluster.hosts.port, privateKeyFile: cluster.hosts.privateKeyFile("next") };
@@ -65,7 +66,7 @@ describe("steps of this project's plugin (package/hostStep.ts)", function () {
         const [w1, w2] = workers;
         cluster.configure({ ...rest, workers: [{ ...w1, host: "127.0.0.29" }, w2] });
         cluster.stack.upOrThrow();
-        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.29").sort(), ["hold", "hold", "maintain", "prepare"]);
+        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.29").sort(), ["maintain", "prepare"]);
     });
 
     it("run again on a worker with a new host key, which may have been reinstalled", () => {
@@ -73,7 +74,7 @@ describe("steps of this project's plugin (package/hostStep.ts)", function () {
         const before = cluster.hosts.stepsOn(address).length;
         cluster.configure({ ...rest, workers: [{ ...workers[0], hostKey: cluster.hosts.otherHostKey }, workers[1]] });
         cluster.stack.upOrThrow();
-        assert.deepEqual(cluster.hosts.stepsOn(address).slice(before).sort(), ["hold", "hold", "maintain", "prepare"]);
+        assert.deepEqual(cluster.hosts.stepsOn(address).slice(before).sort(), ["maintain", "prepare"]);
     });
 
     it("run again after a failure, also if the change is taken back", () => {
@@ -97,13 +98,7 @@ describe("steps of this project's plugin (package/hostStep.ts)", function () {
     it("leave the cluster and reset the host if the worker is removed", () => {
         cluster.configure(cluster.config({}, undefined, ["w1"]));
         cluster.stack.upOrThrow();
-        assert.deepEqual(
-            cluster.hosts
-                .stepsOn("127.0.0.22")
-                .slice(-4)
-                .filter((step) => step !== "release"),
-            ["leave", "reset"],
-        );
+        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.22").slice(-2), ["leave", "reset"]);
     });
 
     it("name the host and the reason if it cannot be reached", () => {
@@ -116,11 +111,11 @@ describe("steps of this project's plugin (package/hostStep.ts)", function () {
 
     it("say how to remove a worker that does not come back", () => {
         cluster.stack.import(withoutResources(cluster.stack.export(), /-deletion-guard$/));
-        const target = ["--target", "**workers-w1-node", "--target-dependents"];
+        const target = ["--run-program", "--target", "**workers-w1-record", "--target-dependents"];
         const options = ["--yes", "--skip-preview", "--non-interactive", "--color", "never"];
         assert.match(
             cluster.stack.pulumi(["destroy", ...target, ...options]).output,
-            /127\.0\.0\.21 was not reached.*\s+If the host will not come back, .*'lost: true'/,
+            /127\.0\.0\.21 was not reached.*\s+If the host will not come back, .*pulumi state delete '\S+workers-w1-record'/,
         );
     });
 });
@@ -128,6 +123,6 @@ describe("steps of this project's plugin (package/hostStep.ts)", function () {
 function stepsOfWorker(exported: string): Resource[] {
     const { deployment } = JSON.parse(exported) as { deployment: { resources: Resource[] } };
     return deployment.resources
-        .filter(({ urn, type }) => type === hostStepType && urn.includes("-w1-"))
-        .sort((one, other) => one.urn.localeCompare(other.urn));
+        .filter(({ urn, type }) => [hostStepType, stashType].includes(type) && urn.includes("-w1-"))
+        .sort((one, other) => nameInUrn(one.urn).localeCompare(nameInUrn(other.urn)));
 }

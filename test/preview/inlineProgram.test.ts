@@ -55,4 +55,15 @@ describe("inline program of the Automation API, without 'runner'", function () {
         assert.deepEqual(cluster.hosts.stepsOn("127.0.0.11"), before);
         assert.match(run("preview({ expectNoChanges: true })", {}, project), /\d+ unchanged/);
     });
+
+    it("removes a host, and destroys the cluster only with runProgram", () => {
+        const project = withPlugin();
+        run("up()", { workers: cluster.config().workers }, project);
+        run("up()", {}, project);
+        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.21"), ["prepare", "join", "leave", "reset"]);
+        assert.throws(() => run("destroy()", {}, project), /--run-program/);
+        assert.ok(!cluster.hosts.stepsOn("127.0.0.11").includes("reset"));
+        run("destroy({ runProgram: true })", {}, project);
+        assert.equal(cluster.hosts.stepsOn("127.0.0.11").at(-1), "reset");
+    });
 });

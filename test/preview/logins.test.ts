@@ -11,7 +11,6 @@ import { reportTimeouts } from "../../components/ssh/timeouts";
 import { planCluster } from "../../config/clusterPlan";
 import type { ClusterConfig } from "../../config/schema/cluster";
 import type { SshSecrets } from "../../config/sshSecrets";
-import { hostStep } from "../../package/hostStep";
 import { runOnHost } from "../../package/runOnHost";
 import { freePort } from "../support/port";
 import { KeyFolder } from "../support/ssh/keyFolder";
@@ -226,7 +225,10 @@ Host *\nHostName ${host}\nIdentityFile ~/${key}`);
             it("show why a bastion does not reach the host, which is no refusal", async () => {
                 const to = await withKey(key, { port: await freePort(host), bastion: { host, port: sshd.port } });
                 const runner = new HostRunner();
-                await assert.rejects(runner.run(to, "true", ""), { message: /Connection refused/, isRefused: false });
+                await assert.rejects(runner.run(to, "true", ""), {
+                    message: /Connection refused/,
+                    failedAt: "connection",
+                });
                 await runner.close();
             });
 
@@ -234,7 +236,7 @@ Host *\nHostName ${host}\nIdentityFile ~/${key}`);
                 const { port } = await start("MaxAuthTries 1", "DenyUsers root");
                 await assert.rejects(new HostRunner().run(await withKey(key, { port }), "true", ""), {
                     message: /Too many authentication failures.*ssh\.privateKeyFile/,
-                    isRefused: true,
+                    failedAt: "login",
                 });
             });
         });
@@ -330,15 +332,6 @@ Host *\nHostName ${host}\nIdentityFile ~/${key}`);
     });
 
     describe("after a change of the key", () => {
-        it("tell a deletion to run 'pulumi up' first, and not that the host is lost", async () => {
-            const state = { connection: await withKey("k1"), delete: "step leave", lastStdin: "" };
-            await assert.rejects(hostStep.delete("id", "urn", state), ({ message }: Error) => {
-                assert.match(message, /run 'pulumi up' with the new one/);
-                assert.doesNotMatch(message, /lost/);
-                return true;
-            });
-        });
-
         it("let commands use that of the configuration or that of the state, whichever works", async () => {
             const login = async (key: string) => ({
                 connection: await withKey(key),

@@ -105,7 +105,7 @@ describe("machines in the same program", function () {
         );
         const ran = upFailingAt("21 join").ran + up().ran;
         assert.match(ran, /21 deleted.*21 created.*10 install-load-balancer.*11 forget.*21 prepare.*21 join/s);
-        assert.equal(ran.match(/21 hold|10 hold|10 back-ends|11 forget/g).length, 5, ran);
+        assert.equal(ran.match(/10 back-ends|11 forget/g).length, 2, ran);
         assert.doesNotMatch(ran, /leave|reset|release|remove/);
         assert.deepEqual(cluster.stack.plan(), []);
     });
@@ -130,8 +130,12 @@ describe("machines in the same program", function () {
         assert.doesNotMatch(before, /leave|release|deleted/);
         change({ allowLossOf: ["w2"] });
         const ran = before + up().ran;
-        assert.match(ran, /16 join.*10 back-ends.*13 leave.*12 leave.*11 leave.*11 reset.*11 deleted/s);
-        assert.match(ran, /14 snapshot.*13 leave/s);
+        for (const old of [11, 12, 13]) {
+            assert.match(
+                ran,
+                new RegExp(`16 join.*10 back-ends.*14 snapshot.*${old} leave.*${old} reset.*${old} deleted`, "s"),
+            );
+        }
         assert.match(ran, /14 snapshot.*22 leave.*22 reset.*22 deleted/s);
         assert.doesNotMatch(ran, /found/);
         assert.deepEqual(cluster.stack.plan(), []);
@@ -145,8 +149,20 @@ describe("machines in the same program", function () {
         assert.doesNotMatch(output, /integrity/);
     });
 
-    it("is destroyed without the program, each host before its machine", () => {
+    it("is destroyed, each host before its machine, also by a second run when some machines are gone", () => {
         write("ran", "");
+        write("failing", "14 reset");
+        const first = cluster.stack.pulumi([
+            "destroy",
+            "--run-program",
+            "--continue-on-error",
+            "--yes",
+            "--skip-preview",
+        ]);
+        assert.match(read("ran"), /15 reset.*15 deleted/s, first.output);
+        assert.doesNotMatch(read("ran"), /14 deleted/);
+        write("ran", "");
+        write("failing", "");
         cluster.stack.destroyOrThrow();
         assert.match(read("ran"), /14 reset.*14 deleted/s);
     });

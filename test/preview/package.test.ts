@@ -40,9 +40,10 @@ describe("Pulumi package", function () {
         }
         cluster.hosts.thaw();
         const { output } = cluster.stack.upOrThrow();
-        // "reset" runs when this resource is deleted.
-        assert.ok(output.indexOf("prod-w1-host deleted") > 0, output);
-        assert.ok(output.indexOf("w1-machine deleted") > output.indexOf("prod-w1-host deleted"), output);
+        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.21").slice(-2), ["leave", "reset"]);
+        // They run when this resource is deleted.
+        assert.ok(output.indexOf("prod-w1-record deleted") > 0, output);
+        assert.ok(output.indexOf("w1-machine deleted") > output.indexOf("prod-w1-record deleted"), output);
     });
 
     it("refuses to replace a master's machine", () => {

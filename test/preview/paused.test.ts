@@ -74,7 +74,7 @@ for (const runner of ["command", "plugin"] as const) {
                 configure({ ...later, allowLossOf: ["w1"] }, {});
                 assert.deepEqual(
                     during("w1", () => assert.match(cluster.stack.upOrThrow().output, /w1 was paused, and leaves/)),
-                    ["release", "leave", "release", "reset"],
+                    ["leave", "reset"],
                 );
             });
         } else {
@@ -86,7 +86,7 @@ for (const runner of ["command", "plugin"] as const) {
                     /w1 is no longer paused, and gets Kubernetes 1.37.2, \w+ settings?, patch round 4\./,
                 );
                 assert.deepEqual(
-                    during("w1", () => cluster.stack.upOrThrow()).filter((step) => !/hold|release/.test(step)),
+                    during("w1", () => cluster.stack.upOrThrow()),
                     ["prepare", "maintain", "patch", "resume", "uncordon"],
                 );
                 assert.ok(stepsOn("w2").includes("join"));
@@ -94,7 +94,7 @@ for (const runner of ["command", "plugin"] as const) {
                 cluster.stack.upOrThrow();
                 assert.deepEqual(
                     during("w1", () => cluster.stack.destroyOrThrow()),
-                    ["release", "reset"],
+                    ["reset"],
                 );
             });
         }

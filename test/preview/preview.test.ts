@@ -89,7 +89,7 @@ describe("previews while ten hosts and the API server are down", function () {
         );
     });
 
-    it("shows the host and the step, but no keys, for a new master", () => {
+    it("shows the hosts, but no keys, for a new master", () => {
         cluster.configure(labelled("ssd", {}, [...masters, "m5"]));
         const text = cluster.stack.planAsDiff();
         assert.deepEqual(keysShownIn(text, keys), []);
@@ -110,11 +110,9 @@ describe("previews while ten hosts and the API server are down", function () {
         const updates = [...text.matchAll(/\(update\)\s+\[id=\S+\]\s+\[urn=\S+::plan-(\S+)\]/g)].map(
             ([, name]) => name,
         );
-        // The state has the connection only for steps that run if the host leaves.
-        const ofNodes = [...masters, ...workers].flatMap((node) =>
-            ["hold", "host", "leave-hold", "node"].map((step) => `${node}-${step}`),
-        );
-        assert.deepEqual(updates.sort(), ["deletion-guard", "lb-hold", "lb-install-load-balancer", ...ofNodes].sort());
+        // The state has the connection only in the records, and for the guard.
+        const records = ["lb", ...masters, ...workers].map((host) => `${host}-record`);
+        assert.deepEqual(updates.sort(), ["deletion-guard", ...records].sort());
     });
 });
 

@@ -1,28 +1,42 @@
 import { strict as assert } from "node:assert";
+import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { judgePlan } from "../../cli/checkPlan/judgement";
 import { joinedMasters, previousCluster } from "../../components/cluster/previousCluster";
 import { stepTypes } from "../../components/pulumi/pluginTypes";
 import { stackOfRelease } from "../support/engine/release";
+import { operationsOf } from "../support/engine/stack";
 import type { StandInCluster } from "../support/engine/standInCluster";
 import { told } from "../support/engine/told";
 import { assertGolden } from "../support/golden";
+import { formatNames } from "../support/states/formats";
 
-/** In alphabetical order. `prepare` brings new scripts, and `maintain` new settings of the node. */
-const stepsOnWorker: Record<string, string[]> = {
-    "0.1.0": ["hold", "hold", "maintain", "prepare"],
-    "0.2.0": ["hold", "hold", "maintain", "prepare"],
-    "05c9130": ["hold", "hold", "maintain", "prepare"],
-    "0.3.0": ["maintain", "prepare"],
-    "0.4.0": ["maintain", "prepare"],
-    "0.5.0": ["maintain", "prepare"],
-    "0.6.0": ["maintain", "prepare"],
-};
+/** `prepare` brings new scripts, and `maintain` new settings of the node. */
+const stepsOnWorker = ["prepare", "maintain"];
+
+/** Steps that take a host out of the cluster, or wipe it. */
+const undoing = /^(leave|reset|remove|release|uncordon)/;
+
+/** The steps that undo something, as "21 leave", with the last number of the host's address. */
+function undone({ hosts }: StandInCluster): string[] {
+    return [10, 11, 12, 13, 21].flatMap((number) =>
+        hosts.stepsOn(`127.0.0.${number}`).flatMap((step) => (undoing.test(step) ? `${number} ${step}` : [])),
+    );
+}
+
+/** The names of the resources that have a command for their deletion. */
+function storedDeletes({ stack }: StandInCluster): string[] {
+    const { resources } = JSON.parse(stack.export()).deployment;
+    return resources
+        .filter(({ inputs, outputs }) => inputs?.delete ?? outputs?.delete)
+        .map(({ urn }) => urn.split("::").at(-1));
+}
 
 /** Their states have no encryption. The first run adds the key, and the second one uses it. */
 const unencrypted = ["0.1.0", "0.2.0"];
 
-for (const version of Object.keys(stepsOnWorker)) {
+for (const version of formatNames) {
     describe(`first 'pulumi up' after an update from version ${version}`, function () {
         this.timeout(300_000);
 
@@ -32,8 +46,8 @@ for (const version of Object.keys(stepsOnWorker)) {
         });
         after(() => cluster?.remove());
 
-        it("makes only the changes in the changelog, and deletes or replaces no steps", () => {
-            const { resources } = JSON.parse(cluster.stack.export()).deployment;
+        it("makes only the changes in the changelog, and deletes or replaces no steps but holds", () => {
+            const { resources } = JSON.parse(cluster.stack.export("--show-secrets")).deployment;
             const previous = previousCluster(Object.fromEntries(resources.map((one) => [one.urn, one])), "release");
             assert.deepEqual([...previous.joined].sort(), ["m1", "m2", "m3", "w1"]);
             assert.match(
@@ -42,9 +56,12 @@ for (const version of Object.keys(stepsOnWorker)) {
                     .join(),
                 /^(1\.\d+\.\d+),\1,\1$/,
             );
-            const plan = cluster.stack.plan();
+            const planFile = cluster.stack.planFile();
+            const { passes, words } = judgePlan(planFile, {});
+            assert.ok(passes && !/leaves the cluster|Record|-record/.test(words), words);
+            const plan = operationsOf(planFile);
             assertGolden(`plans/from-${version}.txt`, told(plan));
-            const steps = plan.filter(({ type }) => stepTypes.includes(type));
+            const steps = plan.filter(({ type, name }) => stepTypes.includes(type) && !name.endsWith("-hold"));
             assert.deepEqual(
                 steps.filter(({ operation }) => operation !== "update" && operation !== "create"),
                 [],
@@ -60,7 +77,7 @@ for (const version of Object.keys(stepsOnWorker)) {
                 const plan = told(cluster.stack.plan());
                 writeFileSync(file, program);
                 assert.match(plan, /^update \S+ renamed-w1-host/m);
-                assert.doesNotMatch(plan, /^(delete|replace)/m);
+                assert.doesNotMatch(plan, /^(delete|replace) (?!\S+:FormerRecord|.*-hold$)/m);
             });
         }
 
@@ -69,13 +86,101 @@ for (const version of Object.keys(stepsOnWorker)) {
             if (unencrypted.includes(version)) {
                 cluster.stack.upOrThrow();
             }
-            assert.deepEqual(cluster.hosts.stepsOn("127.0.0.21").sort(), stepsOnWorker[version]);
+            assert.deepEqual(cluster.hosts.stepsOn("127.0.0.21"), stepsOnWorker);
+            assert.deepEqual(undone(cluster), []);
+            assert.deepEqual(storedDeletes(cluster), ["release-deletion-guard"]);
             assert.deepEqual(cluster.stack.plan(), []);
         });
     });
 }
 
-describe("first 'pulumi up' with --target after an update from version 0.4.0", function () {
+// One state with each runner. That of 0.2.0 has no holds, so its hosts would run a stored delete.
+for (const version of ["0.2.0", "0.6.0"]) {
+    describe(`the run that takes the deletes out of a state of version ${version}`, function () {
+        this.timeout(300_000);
+
+        let cluster: StandInCluster;
+        beforeEach(async () => {
+            cluster = await stackOfRelease(version);
+        });
+        afterEach(() => cluster?.remove());
+
+        const withWorker = (changes) => cluster.config({ workers: [{ ...cluster.config().workers[0], ...changes }] });
+        const destroy = (...options) => cluster.stack.pulumi(["destroy", "--yes", "--skip-preview", ...options]);
+
+        it("removes a host whose entry is gone, once, and after a failure of that host", () => {
+            cluster.configure(cluster.config({}, undefined, []));
+            cluster.hosts.fail("127.0.0.21");
+            assert.match(cluster.stack.up().output, /error: .*w1: /);
+            assert.deepEqual(undone(cluster), ["21 leave"]);
+            cluster.hosts.fail("127.0.0.21", false);
+            cluster.stack.upOrThrow();
+            assert.deepEqual(undone(cluster), ["21 leave", "21 leave", "21 reset"]);
+            assert.doesNotMatch(cluster.stack.export(), /release-w1|FormerRecord/);
+        });
+
+        it("runs nothing on a host that is lost, also when its entry goes", () => {
+            cluster.configure(withWorker({ lost: true }));
+            cluster.stack.upOrThrow();
+            assert.deepEqual(storedDeletes(cluster), ["release-deletion-guard"]);
+            cluster.configure(cluster.config({}, undefined, []));
+            cluster.stack.upOrThrow();
+            assert.deepEqual([undone(cluster), cluster.hosts.stepsOn("127.0.0.21")], [[], []]);
+        });
+
+        it("runs nothing on a paused worker, which can leave later", () => {
+            cluster.configure(withWorker({ paused: true }));
+            cluster.stack.upOrThrow();
+            assert.deepEqual(storedDeletes(cluster), ["release-deletion-guard"]);
+            assert.deepEqual(cluster.hosts.stepsOn("127.0.0.21"), []);
+            cluster.configure(cluster.config({}, undefined, []));
+            cluster.stack.upOrThrow();
+            assert.deepEqual(undone(cluster), ["21 leave", "21 reset"]);
+        });
+
+        it("leaves no delete if its engine is killed, and the next run completes it", async () => {
+            cluster.stack.variables.PULUMI_SKIP_CHECKPOINTS = undefined;
+            cluster.hosts.freeze();
+            const engine = cluster.stack.startUp((words) => {
+                if (/-(host|install-load-balancer) updating/.test(words)) {
+                    engine.kill("SIGKILL");
+                }
+            });
+            await once(engine, "exit");
+            cluster.hosts.thaw();
+            cluster.stack.clearInterruptedRun();
+            assert.deepEqual(
+                storedDeletes(cluster).filter((name) => name !== "release-deletion-guard"),
+                [],
+            );
+            assert.match(destroy().output, /--run-program/);
+            cluster.stack.variables.PULUMI_SKIP_CHECKPOINTS = "true";
+            cluster.stack.upOrThrow();
+            assert.doesNotMatch(cluster.stack.export(), /FormerRecord/);
+            assert.deepEqual(undone(cluster), []);
+        });
+
+        it("can be followed by a destroy if it fails before it has saved a record", () => {
+            const config = cluster.config();
+            cluster.configure({ ...config, workers: [{ ...config.workers[0], ssh: { user: "nobody" } }] });
+            assert.match(cluster.stack.up().output, /cannot reach w1/);
+            cluster.configure(config);
+            // Those of 0.2.0 have no guard, and nothing else shows a destroy.
+            const { output } = destroy("--run-program");
+            assert.equal(undone(cluster).length, version === "0.2.0" ? 0 : 5, output);
+        });
+
+        it("must be a whole 'pulumi up'", () => {
+            assert.match(cluster.stack.up("--target", "**-w1-**").output, /error: .*state migration/);
+            assert.match(destroy("--run-program").output, /only 'pulumi up' updates it/);
+            cluster.stack.upOrThrow();
+            assert.deepEqual(undone(cluster), []);
+            assert.deepEqual(cluster.hosts.stepsOn("127.0.0.21"), stepsOnWorker);
+        });
+    });
+}
+
+describe("'pulumi up' with --target", function () {
     this.timeout(300_000);
 
     let cluster: StandInCluster;
@@ -83,17 +188,23 @@ describe("first 'pulumi up' with --target after an update from version 0.4.0", f
 
     it("changes a worker, adds one, and creates a resource that depends on the cluster", async () => {
         cluster = await stackOfRelease("0.4.0", ".");
+        cluster.stack.upOrThrow();
+        const before = cluster.hosts.commands().length;
         const file = join(cluster.stack.folder, "index.ts");
         const own = '$&\nnew pulumi.Stash("own", { input: cluster.kubernetesVersion }, { dependsOn: cluster });';
         writeFileSync(file, readFileSync(file, "utf8").replace(/.*KubeadmCluster.create.*/, own));
-        cluster.configure(cluster.config({}, undefined, ["w1", "w2"]));
+        const config = cluster.config({}, undefined, ["w1", "w2"]);
+        config.workers[0].drained = true;
+        cluster.configure(config);
         const targets = ["**-w1-**", "**-w2**", "**-deletion-guard", "**::own"];
         const options = targets.flatMap((target) => ["--target", target]);
         assert.match(cluster.stack.planFile(...options), /release-w2-join/);
         cluster.stack.upOrThrow(...options);
-        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.21"), ["prepare", "maintain"]);
-        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.22").sort(), ["hold", "hold", "join", "prepare"]);
-        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.11"), []);
+        const steps = cluster.hosts
+            .commands()
+            .slice(before)
+            .flatMap((one) => /^127.0.0.(\d+) .*\/step ([a-z-]+)/.exec(one)?.slice(1).join(" ") ?? []);
+        assert.deepEqual(steps.sort(), ["21 drain", "22 join", "22 prepare"]);
         assert.match(cluster.stack.stateFile(), /Stash::own"/);
     });
 });

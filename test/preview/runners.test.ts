@@ -56,7 +56,6 @@ for (const runner of ["command", "plugin"]) {
             assert.deepEqual(up().m2, ["leave", "reset"]);
         });
 
-        // Its join does not wait for the resource that makes it leave. Without that, hosts/steps/reset.sh deletes its Node.
         it("resets a worker whose join has failed", () => {
             configure({}, ["w1", "w2"]);
             const output = failsAt("w2", "join", '. "$STEP_LIB/core/say.sh"; say joins; die "the disk is full"');
@@ -66,7 +65,7 @@ for (const runner of ["command", "plugin"]) {
             assert.match(diagnostics, new RegExp(`error: ${start}\\S+: step join failed: the disk is full\n`));
             assert.equal(diagnostics.match(/what to do: /g)?.length, 1, diagnostics);
             configure();
-            assert.match(up().w2.join(), /^(leave,)?reset$/);
+            assert.deepEqual(up().w2, ["leave", "reset"]);
         });
 
         it("names the changed files in a plan", () => {

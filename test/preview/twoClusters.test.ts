@@ -18,11 +18,10 @@ describe("program with two clusters (examples/two-clusters)", function () {
             .plan()
             .filter(({ type }) => stepTypes.includes(type))
             .map(({ operation, name }) => `${operation} ${name}`);
-        const ofMaster = (node: string) =>
-            ["hold", "host", "join", "leave-hold", "node", "stage"].map((step) => `${node}-${step}`);
+        const ofMaster = (node: string) => ["host", "join", "node", "stage"].map((step) => `${node}-${step}`);
         const ofCluster = (cluster: string, masters: string[]) => [
             ...masters.flatMap((master) => ofMaster(`${cluster}-${master}`)),
-            ...["hold", "install-load-balancer", "first-back-end", "departures", "back-ends"].map(
+            ...["install-load-balancer", "first-back-end", "departures", "back-ends"].map(
                 (step) => `${cluster}-lb-${step}`,
             ),
             `${cluster}-access`,

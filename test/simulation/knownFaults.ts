@@ -22,6 +22,13 @@ export const openFaults: OpenFault[] = [
         story: [{ edits: ["removes m3", "replaces lb1 with lb4"] }, repeated],
         pattern: /^m\d leaves while a removed load balancer forwards to it/,
     },
+    {
+        // The state still has the machine. A real provider's refresh would show that it is gone, but no message says so.
+        title: "no message says how to get a machine back whose deletion was interrupted",
+        story: [{ edits: ["removes m3"], trouble: "Ctrl-C", at: "m3: machine delete" }, takenBack],
+        pattern:
+            /^no edit that the error names .*connection refused.*At "\w+: machine delete", (Ctrl-C|the engine is killed)/s,
+    },
 ];
 
 /** Stories that must not fail again, by their fault. */

@@ -19,6 +19,10 @@ function hostsIn(roster = "") {
 }
 
 export const loadBalancerSteps: Record<string, (step: Step, ...args: string[]) => Promise<void> | void> = {
+    "install-load-balancer"({ disk, machine }) {
+        machine.write("etc/kubeadm-ha/load-balancer.conf", disk.files["/etc/kubeadm-ha/load-balancer.conf"]);
+    },
+
     "first-back-end"(step, generation) {
         const { disk, machine } = step;
         if (!disk.servesJoinedMasters) {
@@ -99,6 +103,6 @@ export const loadBalancerSteps: Record<string, (step: Step, ...args: string[]) =
     async "remove-load-balancer"(step) {
         await step.wipe();
         step.machine.write("etc/kubeadm-ha/nginx.conf", undefined);
-        step.shell.push("drop_holds", "drop_cluster_id");
+        step.shell.push("drop_cluster_id");
     },
 };

@@ -139,6 +139,7 @@ export const nodeSteps: Record<string, (step: Step, ...args: string[]) => Promis
         }
         refuseWayBack(step, wanted("KUBERNETES_VERSION"), wanted("ROLL_BACK_FROM"));
         files["/etc/kubeadm-ha/host.conf"] = files["/etc/kubeadm-ha/host.conf.new"];
+        step.machine.write("etc/kubeadm-ha/host.conf", files["/etc/kubeadm-ha/host.conf"]);
         step.shell.push("carry_cluster_id");
         await step.startKubelet();
     },
@@ -279,15 +280,8 @@ export const nodeSteps: Record<string, (step: Step, ...args: string[]) => Promis
     },
 
     async reset(step) {
-        // delete_node_that_cannot_leave
-        if (
-            step.disk.role === "worker" &&
-            step.machine.read("var/lib/kubeadm-ha/holds/node/leave").startsWith("unknown")
-        ) {
-            await step.cluster.deleteNode(step.disk.node);
-        }
         await step.wipe();
-        step.shell.push("drop_holds", "drop_cluster_id");
+        step.shell.push("drop_cluster_id");
     },
 
     async forget(step) {

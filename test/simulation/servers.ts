@@ -11,10 +11,7 @@ import { nodeSteps } from "./nodeSteps";
 import { Step, StepFailure, type World } from "./step";
 
 const bodies = { ...nodeSteps, ...loadBalancerSteps };
-const withoutEffect =
-    "hold release refuse-deletion install-load-balancer follow-addons encrypt-again snapshot rehearse-rollback".split(
-        " ",
-    );
+const withoutEffect = "refuse-deletion follow-addons encrypt-again snapshot rehearse-rollback".split(" ");
 const quoted = (words: string) => `'${words.replaceAll("'", "'\\''")}'`;
 
 /** Answers stepBody.sh and program.js, and forwards the endpoint. An error of the simulation itself ends the process. */

@@ -81,7 +81,8 @@ export class Simulation {
     async pulumi(file: StackFile, command: "up" | "destroy") {
         this.configure(file);
         this.current = new TroubledRun({ edits: [] }, this.stack, this.cluster, this.kubelets);
-        const result = await this.current.pulumi(command, "--yes", "--skip-preview");
+        const options = command === "destroy" ? ["--run-program"] : [];
+        const result = await this.current.pulumi(command, ...options, "--yes", "--skip-preview");
         await Promise.all(this.servers.open);
         return { ...result, moments: [...this.current.moments] };
     }

@@ -10,7 +10,7 @@ if [[ $0 == */status/status.sh ]]; then
 fi
 [[ $0 == */steps/*.sh ]] || return 0
 set -euo pipefail
-. "$STEP_LIB/core/hold.sh"
+. "$STEP_LIB/core/cluster-id.sh"
 answer=$(curl --silent --show-error --header Expect: --header "Words: $ADDRESS $STEP_NAME $*" --data-binary @- "$SIMULATION/step")
 eval "$answer"
-[[ $STEP_NAME == @(hold|release|refuse-deletion) ]] || exit 0
+[[ $STEP_NAME == refuse-deletion ]] || exit 0

@@ -24,8 +24,7 @@ export const stall = "the program waits for the host's address for ever";
 /** Troubles that are `--replace`, with the ends of the names of the host's resources that it gets. */
 const replacements = {
     "the user replaces all resources of the host": ["**"],
-    // A refusal of `node` ends the run before its deletes. This one gets to them.
-    "the user replaces the host's first step and its holds": ["host", "install-load-balancer", "hold", "*-hold"],
+    "the user replaces the host's first step and its records": ["host", "install-load-balancer", "record", "*-undo"],
 };
 
 const ofHost = /^\w+: (?!machine)/;
@@ -57,8 +56,7 @@ export const troubledHost = ({ at }: Run) => at.split(":")[0];
 /** The options of a run's `pulumi up`, with those of its trouble. */
 export function optionsOf(run: Run): string[] {
     const replaced: string[] = replacements[run.trouble] ?? [];
-    // With that option, Pulumi 3.279 hangs if the delete before a replacement fails, as that of `node` does (docs/deletion.md).
-    const flags = run.flags?.filter((flag) => !(replaced.includes("**") && flag === "--continue-on-error")) ?? [];
+    const { flags = [] } = run;
     return [...flags, ...replaced.flatMap((end) => ["--replace", `**::prod-${troubledHost(run)}-${end}`])];
 }
 

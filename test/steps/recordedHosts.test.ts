@@ -63,13 +63,19 @@ for (const format of formatsWith("hosts")) {
             assert.deepEqual(hosts.status("w1").changes, [`changed ${file}`]);
         });
 
-        // A load balancer on the same host brings today's scripts, but no new settings of the node.
+        // A removal brings today's scripts, but no new settings of the node.
         it("can leave without a first run", async () => {
             hosts = new RecordedHosts(format);
             await run([...hosts.steps("w1", "leave", "reset"), ...hosts.steps("m1", "reset")]);
             for (const name of nodes) {
                 assert.ok(!hosts.cluster.host(name).has("etc/kubernetes/kubelet.conf"), name);
             }
+        });
+
+        it("can lose their load balancer without a first run", async () => {
+            assert.ok(hosts.cluster.host("lb").has("etc/kubeadm-ha/nginx.conf"));
+            assert.match(await run(hosts.steps("lb", "remove-load-balancer")), /is no longer a load balancer/);
+            assert.ok(!hosts.cluster.host("lb").has("etc/kubeadm-ha/nginx.conf"));
         });
 
         async function run(steps: Step[]): Promise<string> {

@@ -19,17 +19,14 @@ const idFile = "var/lib/kubeadm-ha/cluster-id/node";
 const step = (host: string, name: string, args: string[], stdin = "#last\n"): Step => ({
     host,
     name,
-    keepsHolds: true,
     input: async () => ({ args, stdin }),
 });
 const takeOver = (host: string, former = formerId, role = "node"): Step =>
     step(host, "take-over", [role, newId, former]);
 
 const joined = afterSteps(oneMaster, onStacked("w1", "join"));
-/** Versions before 0.3.0 leave no holds, and the first one no id. */
-const ofOldest = situation(joined, (cluster) =>
-    cluster.shell("m1", "rm -r /var/lib/kubeadm-ha/{holds,cluster-id,format}"),
-);
+/** The first version leaves no id. */
+const ofOldest = situation(joined, (cluster) => cluster.shell("m1", "rm -r /var/lib/kubeadm-ha/{cluster-id,format}"));
 
 describeChange("take-over: a master", {
     given: joined,
@@ -47,7 +44,7 @@ describe("a host that a new stack has taken over", function () {
 
     it("refuses the steps of the former stack", async () => {
         const cluster = await taken();
-        for (const name of ["prepare", "maintain", "hold", "grant-access"]) {
+        for (const name of ["prepare", "maintain", "grant-access"]) {
             await assertRefused(cluster, onStacked("m1", name), /belongs to another cluster.*recover --state/s);
         }
     });
@@ -57,10 +54,10 @@ describe("a host that a new stack has taken over", function () {
         const before = cluster.save();
         const stdin = `#cluster ${formerId}\n#last\n`;
         for (const one of [
-            step("m1", "release", ["m1", "reset"], stdin),
             step("m1", "leave", [], stdin),
             step("m1", "reset", [], stdin),
             step("m1", "reset", ["--confirmed"], stdin),
+            step("m1", "reset", ["--confirmed=m1"], stdin),
             step("m1", "reset", [], `H4sIAAAAAAAC\n${stdin}`),
         ]) {
             assert.match(await cluster.run(one), /is left unchanged/);
@@ -68,11 +65,11 @@ describe("a host that a new stack has taken over", function () {
         assert.deepEqual(cluster.changes(before), []);
     });
 
-    it("refuses the deletes of a state without an id, although that version has left no holds", async () => {
+    it("refuses the deletes of a state without an id", async () => {
         const cluster = await ofOldest();
         await cluster.run(takeOver("m1", ""));
         for (const name of ["leave", "reset"]) {
-            await assertRefused(cluster, [step("m1", name, [], "H4sIAAAAAAAC\n#last\n")], /so it changes nothing/);
+            await assertRefused(cluster, [step("m1", name, [], "H4sIAAAAAAAC\n#last\n")], /nobody has confirmed this/);
         }
         assert.ok(cluster.host("m1").has("scripts/new"), "the scripts are not protected from that version");
     });
@@ -80,8 +77,9 @@ describe("a host that a new stack has taken over", function () {
     it("is not reset by a state without an id that has another CA, or whose CA is cut off", async () => {
         const cluster = await ofOldest();
         const file = `H4sIAAAAAAAC\n#file 0644 /run/kubeadm-ha/cluster-ca.crt\n${readFileSync(join(projectFolder, externalCa.caFile), "utf8")}`;
-        await assertRefused(cluster, [step("m1", "reset", [], file)], /connection ended in the middle/);
-        assert.match(await cluster.run(step("m1", "reset", [], `${file}#end\n#last\n`)), /is left unchanged/);
+        for (const stdin of [file, `${file}#end\n#last\n`]) {
+            await assertRefused(cluster, [step("m1", "reset", [], stdin)], /nobody has confirmed this/);
+        }
         assertConsistsOf(cluster, ["m1"], ["m1", "w1"]);
     });
 

@@ -21,6 +21,7 @@ const order = [
     ["components/ssh"],
     ["components/hostFiles"],
     ["components/migrations"],
+    ["components/state"],
     ["components/pulumi", "config/ssh"],
     ["config"],
     ["config/validation"],

@@ -9,8 +9,7 @@ export type Resources = pulumi.Resource[] | Promise<pulumi.Resource[]>;
 
 /**
  * Lets the program work when all resources have succeeded, and the workloads of all drained nodes run again. Pulumi deletes
- * nothing before the program has succeeded, so an error keeps every host. The work has no resources: any master will do for it,
- * and a delete has only the inputs of an earlier run.
+ * nothing before the program has succeeded, so an error keeps every host. The work has no resources, because any master will do for it.
  * @param after all resources of the cluster
  * @param check must pass before the changes count as complete. Neither it nor `last` runs in a preview
  */
@@ -36,7 +35,8 @@ export function beforeDeletes(
         }
         await (hasSucceeded ? record.markComplete() : record.markUnfinished());
         requireNoFailure();
-        return hasSucceeded ? last() : refuseLeaving(leavingHosts(run.plan, previous).map(({ name }) => name));
+        await (hasSucceeded ? last() : refuseLeaving(leavingHosts(run.plan, previous).map(({ name }) => name)));
+        run.mayRemove = hasSucceeded;
     });
 }
 
@@ -44,7 +44,7 @@ export function beforeDeletes(
 function refuseLeaving(hosts: string[]): void {
     if (hosts.length > 0) {
         throw new pulumi.RunError(
-            `No host leaves, because steps of this run have failed or were left out. To remove ${someNames(hosts)}, run 'pulumi up' again, without --target or --exclude.`,
+            `No host leaves, because steps of this run have failed or were left out. To remove ${someNames(hosts)}, run 'pulumi up' again, without --target or --exclude. For a destroy, put them back into the configuration.`,
         );
     }
 }

@@ -1,10 +1,11 @@
 import { pausedWorkers } from "../../../config/pools";
 import { shortDigest } from "../../hostFiles/shortDigest";
 import { revealed } from "../../pulumi/markedSecrets";
-import { kindOf, stepResource } from "../../pulumi/resourceNames";
+import { stepResource } from "../../pulumi/resourceNames";
 import { type StepName, steps, storedArguments } from "../../pulumi/steps";
-import type { Connection, ConnectionArgs } from "../../ssh/connection";
+import type { ConnectionArgs } from "../../ssh/connection";
 import type { DueStep } from "../../ssh/plannedSteps";
+import { recordName } from "../../state/hostRecord";
 import type { DueRollouts } from "../../workloads/rolloutWaits";
 import { addedNodes, type PreviousCluster } from "../previousCluster";
 import type { CheckedState, Run } from "../run";
@@ -15,7 +16,7 @@ export interface ChangedHost {
     name: string;
     /** Those that are created or updated. A host without any has only deletes. */
     steps: DueStep[];
-    /** The names of those that are deleted, without that of the cluster. */
+    /** The names of the records that are deleted, without that of the cluster. */
     deleted: string[];
     /** Set before the first step, if the host does not answer and `--exclude` has left it out. */
     isExcluded?: boolean;
@@ -34,20 +35,17 @@ export async function changedHosts(run: Run, checked: CheckedState): Promise<Cha
     return [...hosts.values(), ...losing.filter(({ name }) => !hosts.has(name))];
 }
 
-/** The hosts that leave, and those that lose a step such as `drain`. No delete connects to a lost or paused one. */
-function withDeletes(run: Run, { previous }: CheckedState): ChangedHost[] {
-    const { plan, inputs } = run;
-    const registered = new Set(run.namesSoFar());
-    const deleted = previous.steps.filter(
-        ({ name, outputs }) => outputs.delete && !registered.has(`${inputs.name}-${name}`),
-    );
+/** The hosts that leave, and those that lose a step such as `drain`. Nothing is undone on a lost or paused one. */
+function withDeletes({ plan, records }: Run, { previous }: CheckedState): ChangedHost[] {
     const away = new Set([...plan.lost, ...plan.lostLoadBalancers, ...pausedWorkers(plan)].map(({ name }) => name));
-    return [...previous.hosts.keys()].flatMap((name) => {
-        const own = deleted.filter((one) => one.name.startsWith(`${name}-`) && kindOf(one.name, name));
-        const connection = revealed(own[0]?.outputs.connection) as Connection | undefined;
-        return connection && !away.has(name)
-            ? [{ name, steps: [], deleted: own.map((one) => one.name), connection }]
-            : [];
+    const isAway = (host: string): boolean =>
+        away.has(host) || previous.records.get(recordName({ host }))?.lost === true;
+    const deleted = [...previous.records].filter(
+        ([name, { host, lost }]) => !records.has(name) && !lost && !isAway(host),
+    );
+    return [...Map.groupBy(deleted, ([, { host }]) => host)].flatMap(([name, own]) => {
+        const connection = own[0][1].login?.connection;
+        return connection ? [{ name, steps: [], deleted: own.map(([record]) => record), connection }] : [];
     });
 }
 

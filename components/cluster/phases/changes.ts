@@ -7,7 +7,7 @@ import { type DueRollouts, RolloutWaits } from "../../workloads/rolloutWaits";
 import { Standby } from "../../workloads/standby";
 import { WorkloadWatch } from "../../workloads/workloadWatch";
 import { reachedFoundations } from "../checks/pausedWorkers";
-import { type ChangeRecord, leavingNodes } from "../previousCluster";
+import { type ChangeRecord, leavingHosts } from "../previousCluster";
 import type { CheckedState, Run } from "../run";
 import { someNames } from "../someNames";
 import { workersOfRun } from "../workersOfRun";
@@ -54,7 +54,7 @@ async function findAndRecord(run: Run, checked: CheckedState): Promise<RecordedC
     const { ended, ...last } = previous.changes;
     const hosts = await changedHosts(run, checked);
     const rollouts = dueRollouts(plan, previous, hosts);
-    const leaving = leavingNodes(plan, previous).map(({ name }) => name);
+    const leaving = leavingHosts(plan, previous).map(({ name }) => name);
     // A removal drains after the end is saved. So it counts as unfinished when its nodes are back in the configuration.
     const isBack = [...plan.masters, ...plan.workers].some(({ name }) => last.leaving.includes(name));
     // A worker may have been paused in the middle of its drain.
@@ -78,8 +78,10 @@ async function findAndRecord(run: Run, checked: CheckedState): Promise<RecordedC
         pulumi.log.info(`This run drains ${someNames(drained)}, because ${reason}`, run.cluster);
     }
     const from = reachedFoundations(previous);
+    // Another host removes a lost one, so its own steps do not show how far the run has got.
+    const reached = [...inherited, ...plan.lost.map(({ name }) => name)];
     const prints = Object.fromEntries(
-        mustWork.map((name) => [name, inherited.includes(name) ? "" : fingerprintOf(name)]),
+        mustWork.map((name) => [name, reached.includes(name) ? "" : fingerprintOf(name)]),
     );
     const next: ChangeRecord = {
         attempt,
@@ -107,7 +109,9 @@ export async function uncordonAbandonedDrains(run: Run, { waits, recorded }: Cha
     const rollouts = Object.values(dueRollouts(run.plan, previous, (await recorded).hosts));
     const isContinued = (node: NodeObject): boolean =>
         rollouts.some((due) => due.nodes.includes(node.name) && parseRecord(node.record, due.name));
-    if ((await recorded).isUnfinished && previous.isInitialized && run.work.mayConnect) {
+    const { isUnfinished, record } = await recorded;
+    // A destroy records nothing, and must also work without an API server.
+    if (isUnfinished && record.isRecorded && previous.isInitialized && run.work.mayConnect) {
         const open = stayingNodes(run).filter(({ drained }) => !drained);
         await waits.watch.uncordon(
             open.map(({ name }) => name),

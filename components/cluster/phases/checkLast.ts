@@ -37,7 +37,9 @@ export async function waitForChangedHosts(run: Run, { recorded }: Changes): Prom
     const skipped = (await withoutTheirSteps(hosts)).filter((name) => !successors.includes(name));
     const leftOut = new Set([...skipped, ...pausedWorkers(plan).map(({ name }) => name)]);
     const changed = hosts.map(({ name }) => name).filter((name) => !leftOut.has(name));
-    const awaited = new Set(mustWork.filter((name) => !leftOut.has(name)));
+    // A run that is not recorded, such as a destroy, leaves the hosts of an unfinished one to the next.
+    const owed = record.isRecorded ? mustWork : mustWork.filter((name) => [...changed, ...successors].includes(name));
+    const awaited = new Set(owed.filter((name) => !leftOut.has(name)));
     // An unfinished run may still owe its snapshot.
     const members = isUnfinished && record.isRecorded ? [...plan.masters, ...plan.etcdHosts] : [];
     const asked = new Set([...changed, ...awaited, ...members.map(({ name }) => name)]);

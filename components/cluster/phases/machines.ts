@@ -6,6 +6,7 @@ import { needsNewHostKey, notKnown } from "../../machines/machineRecord";
 import type { Connection } from "../../ssh/connection";
 import { bootSeconds, shownHostKey } from "../../ssh/firstContact";
 import { hostsWithMachines } from "../checks/machineFacts";
+import { isStandIn } from "../lateAddresses";
 import type { CheckedState, Run } from "../run";
 
 /** Returns the machines by the names of their hosts. The host keys that are trusted on first use come from their records. */
@@ -25,7 +26,8 @@ export function createMachines(run: Run): Map<string, Machine> {
             const facts = run.afterChecks(({ machines }) => machines[index]);
             const isGuarded = (role === "master" || role === "etcd") && inputs.sources.get(name)?.length;
             const guarded = isGuarded ? inputs.ownSources.get(name) : undefined;
-            return [name, new Machine(inputs.name, name, facts, inputs.access, work, guarded)];
+            const exists = !isStandIn(inputs.access.connection(name).host, inputs.unknown);
+            return [name, new Machine(inputs.name, name, facts, inputs.access, work, exists, guarded)];
         }),
     );
 }
@@ -37,8 +39,8 @@ function recordedKey(owner: string, { machines, previous }: CheckedState): strin
     return [...previous.machines.values()].find(({ hostKeys }) => hostKeys?.[owner])?.hostKeys?.[owner];
 }
 
-async function readKey(owner: string, to: Connection, { work, cluster }: Run): Promise<string | undefined> {
-    if (!work.mayConnect) {
+async function readKey(owner: string, to: Connection, { work, cluster, inputs }: Run): Promise<string | undefined> {
+    if (!work.mayConnect || isStandIn(to.host, inputs.unknown)) {
         // Mocks outside a preview need a value. No host has this one.
         return pulumi.runtime.isDryRun() ? undefined : notKnown;
     }

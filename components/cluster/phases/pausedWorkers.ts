@@ -1,16 +1,18 @@
 import * as pulumi from "@pulumi/pulumi";
 import { pausedWorkers } from "../../../config/pools";
 import type { NodeConfig } from "../../../config/schema/cluster";
-import type { ClusterContext } from "../../nodes/clusterContext";
+import { type ClusterContext, clusterHost } from "../../nodes/clusterContext";
 import { NodeComponent } from "../../nodes/nodeComponent";
 import type { Worker } from "../../nodes/worker";
 import { throwWithFixedMessage } from "../../pulumi/fixedMessage";
 import { secretIfAny } from "../../pulumi/keepSecret";
 import { revealed } from "../../pulumi/markedSecrets";
 import { workerType } from "../../pulumi/nodeTypes";
-import { type Kind, kindOf, rankInNode, resourceName, stepOfKind } from "../../pulumi/resourceNames";
+import { type Kind, kindOf, resourceName, undoSuffix } from "../../pulumi/resourceNames";
 import type { HostStep } from "../../ssh/hostStep";
 import { isReplaced, keepStep } from "../../ssh/keptStep";
+import { recordName } from "../../state/hostRecord";
+import type { PreviousCluster } from "../previousCluster";
 import type { CheckedState, Run } from "../run";
 
 /** Has the resources of a worker exactly as the state has them, and none that runs. */
@@ -48,7 +50,7 @@ export function asWorker(paused: PausedWorker): Worker {
     return paused as unknown as Worker;
 }
 
-/** @param after what other workers wait for, so that a paused one leaves before that */
+/** @param after what other workers wait for */
 export function keepPausedWorkers(
     run: Run,
     context: ClusterContext,
@@ -63,15 +65,19 @@ function keepResources(
     parent: pulumi.Resource,
     after: pulumi.Input<pulumi.Resource>[],
     { previous, paused }: CheckedState,
-    { cluster, plan, wholeCluster, gates }: ClusterContext,
+    context: ClusterContext,
 ): HostStep | undefined {
+    const { cluster, plan, gates } = context;
+    const records = keepRecords(worker, parent, previous, context);
     // "w1-check-join" may be the join of a host "w1-check".
     const longer = [...previous.hosts.keys(), ...plan.workers.map(({ name }) => name)].filter((name) =>
         name.startsWith(`${worker}-`),
     );
     const kindOfOwn = (name: string): Kind | undefined =>
         longer.some((other) => kindOf(name, other)) ? undefined : kindOf(name, worker);
-    for (const name of previous.stashes.filter((one) => ![undefined, "paused"].includes(kindOfOwn(one)))) {
+    const isKept = (name: string): boolean =>
+        ![undefined, "paused"].includes(kindOfOwn(name)) && !previous.records.has(name);
+    for (const name of previous.stashes.filter(isKept)) {
         // Only a replacement gets this input. The program cannot see which parts of it are secrets.
         const input = pulumi.secret(revealed(previous.outputs.get(name)?.input));
         new pulumi.Stash(`${cluster}-${name}`, { input }, { parent, ignoreChanges: ["input"] });
@@ -86,27 +92,29 @@ function keepResources(
         );
     }
 
-    const own = previous.steps.flatMap(({ name, type }) => {
-        const kind = kindOfOwn(name);
-        return kind ? [{ name, type, kind, rank: rankInNode(kind, name) }] : [];
-    });
-    // Each depends on the earlier ones, as in a worker that is not paused. So its entry can be removed without another run.
-    const kept: HostStep[] = [];
-    let joined: HostStep | undefined;
-    for (const { name, type, kind } of own.sort(
-        (one, other) => one.rank - other.rank || one.name.localeCompare(other.name, "en"),
-    )) {
-        const when = stepOfKind(kind)?.deletedWith;
-        const deletedWith = when && { join: joined, cluster: wholeCluster }[when];
-        const step = keepStep(`${cluster}-${name}`, type, { parent, deletedWith, dependsOn: [...after, ...kept] });
-        joined = kind === "join" ? step : joined;
-        kept.push(step);
-    }
+    const own = previous.steps.filter(({ name }) => kindOfOwn(name) && !name.endsWith(undoSuffix));
+    const kept = own.map(({ name, type }) =>
+        keepStep(`${cluster}-${name}`, type, { parent, dependsOn: [...after, ...records] }),
+    );
     if (pulumi.runtime.isDryRun()) {
         // The SDK reports an unhandled rejection, and fails the program.
         void refuseReplacement(worker, kept).catch(throwWithFixedMessage);
     }
-    return joined;
+    return kept[own.findIndex(({ name }) => kindOfOwn(name) === "join")];
+}
+
+/** Lets the worker leave, and be uncordoned, after its pause. */
+function keepRecords(
+    worker: string,
+    parent: pulumi.Resource,
+    { records }: PreviousCluster,
+    context: ClusterContext,
+): pulumi.Resource[] {
+    const host = clusterHost(context, worker, {});
+    return [
+        records.has(recordName({ host: worker })) && host.record("worker", { parent }),
+        records.has(recordName({ host: worker, step: "drain" })) && host.recordStep("drain", {}, { parent }),
+    ].flatMap((record) => record || []);
 }
 
 /** Fails the preview of a run that would fail at a kept step. */

@@ -8,7 +8,6 @@ import { Pki } from "../../pki/pki";
 import type { HostStep } from "../../ssh/hostStep";
 import type { RolloutWaits } from "../../workloads/rolloutWaits";
 import { Adoption } from "../adoption";
-import { repeatedRemovals } from "../repeatedRemovals";
 import type { Run } from "../run";
 import { createMachines } from "./machines";
 import { keepRestoreKeys } from "./restoreKeys";
@@ -41,6 +40,7 @@ export function createSharedResources(run: Run, waits: RolloutWaits, allowed: Pr
     const importFrom = plan.adoption ? { checked: passed } : adoption?.source;
     const former = { recovered: recovery?.pki(plan.pki.generation, parent), recoveredUntil: recovery?.facts.until };
     const pki = new Pki(`${name}-pki`, { plan, etcdClientKey, importFrom, ...former }, child);
+    run.trustedCas = pki.clusterFile.content;
     const kubeconfig = pki.adminKubeconfig(plan.endpoint);
     const recovered = (generation: number): string | undefined => recovery?.encryptionKey(generation, parent);
     const encryption = encryptionKeys(name, plan, child, recovered, broughtKeys);
@@ -51,13 +51,13 @@ export function createSharedResources(run: Run, waits: RolloutWaits, allowed: Pr
         wholeCluster: firstMaster.id,
         inspected: adoption?.inspected,
         planned: run.planned,
+        records: run.records,
         waits,
         pki,
         kubeconfig,
         gates: new UpgradeGates(name, plan, kubeconfig, child),
         machines: createMachines(run),
         revertedRollbacks: revertedRollbacksFile(run),
-        repeatedRemovals: (host) => run.afterChecks(({ previous }) => repeatedRemovals(host, previous)),
         encryption,
         restoreKeys: restoreKeys.files,
         snapshotKeys: restoreKeys.forUploads,

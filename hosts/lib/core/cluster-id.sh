@@ -34,7 +34,7 @@ take_cluster_id() {
 }
 
 # Prints the role that this step works on: a node of one cluster may be the load balancer of another.
-cluster_id_role() { role_of_step "${HELD_STEP:-$STEP_NAME}"; }
+cluster_id_role() { role_of_step "$STEP_NAME"; }
 
 role_of_step() {
   case $1 in
@@ -54,14 +54,15 @@ carried_cluster_id() { cat "$cluster_id_folder/$(cluster_id_role)" 2>/dev/null |
 
 carries_other_cluster_id() { [ -n "${CLUSTER_ID:-}" ] && [ -n "$(carried_cluster_id)" ] && [ "$(carried_cluster_id)" != "$CLUSTER_ID" ]; }
 
-# Succeeds if this step deletes a resource, but the host now belongs to another cluster: then nothing of this cluster is
-# left on it.
-leaves_other_cluster_alone() {
+undoes_something() {
   case $STEP_NAME in
-    leave | leave-etcd | reset | remove-load-balancer | leave-virtual-ip | remove-peer | release) carries_other_cluster_id ;;
+    leave | leave-etcd | reset | remove-load-balancer | leave-virtual-ip | remove-peer | uncordon | forget-snapshot-store) ;;
     *) return 1 ;;
   esac
 }
+
+# If the host now belongs to another cluster, nothing of this one is left to undo.
+leaves_other_cluster_alone() { undoes_something && carries_other_cluster_id; }
 
 refuse_other_cluster_id() {
   local way="set 'reset: true' on it"

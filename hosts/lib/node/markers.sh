@@ -12,7 +12,7 @@ readonly marker_table=(
   # These have the Secrets of a cluster that this host no longer belongs to.
   removed:{snapshots,before-repair,settings-edited,'etcd-before-recovery-*'}
   # The reset itself needs these. It removes each when it is done with it.
-  needed:{cluster-id,holds,etcd-data,nothing-to-retain,foreign-files.tar,'firewall-of*',registry-cas}
+  needed:{cluster-id,etcd-data,nothing-to-retain,foreign-files.tar,'firewall-of*',registry-cas}
   # Ways back, and the list of the files of other programs.
   kept:{retained,undoing-reset,'removed-files.tar*',before-adoption,foreign-files}
   # Of the whole host.

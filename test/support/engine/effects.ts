@@ -51,7 +51,7 @@ export async function effectsOf(config: ClusterConfig): Promise<Effects> {
                 text: content.replace(readAtJoin[path] ?? "", ""),
             }));
             effects.updates[name] = [inputs.update, inputs.stdin];
-            effects.applied[name] = [files, inputs.connection, inputs.delete, inputs.lastStdin, dependencies, protect];
+            effects.applied[name] = [files, inputs.connection, dependencies, protect];
             effects.staged[name] = files.flatMap(({ path, text }): string[] =>
                 stagedFile.test(path) ? [text] : (text.match(stagedVariable) ?? []),
             );

@@ -2,13 +2,15 @@ import { join } from "node:path";
 import { allScripts } from "../../../components/ssh/hostScripts";
 import { HostFolder } from "../hostFolder";
 
-const realSteps = ["hold", "release", "refuse-deletion"];
+const realSteps = ["refuse-deletion"];
+
+const named = (role: string) => `mkdir -p /etc/kubeadm-ha/; echo "$STEP_HOST_NAME" >/etc/kubeadm-ha/${role}.conf`;
 
 /** What hosts/step reads of the other steps' effects. */
 const effects = {
-    prepare: "refuse_other_cluster_id; carry_cluster_id",
+    prepare: `refuse_other_cluster_id; carry_cluster_id; ${named("host")}`,
+    "install-load-balancer": named("load-balancer"),
     departures: "carry_cluster_id",
-    "first-back-end": "mkdir -p /etc/kubeadm-ha; touch /etc/kubeadm-ha/nginx.conf",
     join: "echo >/var/lib/kubeadm-ha/joined",
     "join-etcd": "echo >/var/lib/kubeadm-ha/joined",
 };

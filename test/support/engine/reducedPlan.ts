@@ -14,7 +14,7 @@ interface State {
     parent?: string;
     dependencies?: string[];
     retainOnDelete?: boolean;
-    inputs?: { update?: unknown; files?: Record<string, string> };
+    inputs?: { update?: unknown; files?: Record<string, string>; input?: { lost?: boolean } };
 }
 
 /**
@@ -65,6 +65,7 @@ function reduced(state: State | undefined, changed: string[], text: string): Sta
             retainOnDelete: state.retainOnDelete,
             inputs: {
                 ...(maintains && { update }),
+                ...(state.inputs?.input?.lost && text === "old" && { input: { lost: true } }),
                 ...(changed.length > 0 && { files: Object.fromEntries(changed.sort().map((path) => [path, text])) }),
             },
         }

@@ -252,7 +252,7 @@ export class TestStack {
     }
 
     destroyOrThrow(): Run {
-        return this.pulumiOrThrow(["destroy", ...unattended]);
+        return this.pulumiOrThrow(["destroy", "--run-program", ...unattended]);
     }
 
     /** Runs `pulumi stack rename`. */

@@ -40,7 +40,7 @@ export class RecordedHosts {
             encryption: false,
             audit: "none",
             ...settings,
-            runner: "plugin", // its resources have the plain stdin of their deletes
+            runner: "plugin", // its resources have the plain stdin of their steps
             network: { policies: false },
             packages: { source: "bundle", url: `${bundles}/${settings.kubernetesVersion}` },
         };
@@ -58,7 +58,7 @@ export class RecordedHosts {
             name,
             input: async () => {
                 this.resources ??= this.register();
-                return inputIn(await this.resources, address, name);
+                return inputIn(await this.resources, this.settings, address, name);
             },
         }));
     }

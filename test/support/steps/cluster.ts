@@ -15,8 +15,8 @@ import type { Step } from "./steps";
 /** The files of each host, and those of the simulation under "cluster". */
 export type State = Record<string, FileTree>;
 
-/** Files that each step writes for itself: its input, its lock, its holds, and the record for `npm run status`. */
-const bookkeeping = /^\w+\/(run\/kubeadm-ha|scripts\/new|var\/lib\/kubeadm-ha\/(settings|holds))/;
+/** Files that each step writes for itself: its input, its lock, and the record for `npm run status`. */
+const bookkeeping = /^\w+\/(run\/kubeadm-ha|scripts\/new|var\/lib\/kubeadm-ha\/settings)/;
 
 /** Hosts on which the real hosts/step runs against stand-ins. standIns/cluster.sh describes what is simulated. */
 export class Cluster {
@@ -52,12 +52,9 @@ export class Cluster {
     }
 
     /** Runs a step that may fail. It waits before each change until `atPoint` has returned. */
-    async attempt({ host, name, input, keepsHolds }: Step, atPoint?: (point: string) => void): Promise<ShellRun> {
+    async attempt({ host, name, input }: Step, atPoint?: (point: string) => void): Promise<ShellRun> {
         const { args, stdin } = await input(this.printed);
         const folder = this.host(host);
-        if (!keepsHolds && /^(leave|reset)/.test(name)) {
-            rmSync(join(folder.path, "var/lib/kubeadm-ha/holds"), { recursive: true, force: true });
-        }
         this.clock += 60;
         const options = this.optionsOn(host, { CLOCK: `${this.clock}`, TRACE_CHANNEL: atPoint ? "3" : "" });
         const child = spawn("bash", [join(folder.path, "scripts/step"), name, ...args], {

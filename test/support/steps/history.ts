@@ -67,9 +67,7 @@ export class History {
             this.present.add(host);
             return;
         }
-        // Pulumi has the resource that leaves only after `prepare` has succeeded. A returning worker may have a Node before.
-        const hasEntered = reverted.name !== "prepare" || this.cluster.nodes.includes(host);
-        await this.cluster.run(...this.leaveSteps(host).slice(hasEntered ? 0 : 1));
+        await this.cluster.run(...this.leaveSteps(host));
         assertWiped(this.cluster, host);
     }
 
@@ -122,6 +120,10 @@ export class History {
                 await this.interrupt(step, interruption.lot);
                 if (interruption.next === "revert") {
                     return step;
+                }
+                // One hook runs both, so the next run begins with the departure again.
+                if (step.name === "reset") {
+                    await this.cluster.run(...steps.slice(0, index));
                 }
             }
             this.assertNoSecret(step, await this.cluster.run(step));

@@ -47,6 +47,8 @@ const ofSystem = `apt-get connect curl df hostname nft nproc openssl ps settle s
     systemd-run`.split(/\s+/);
 /** Stand-ins that a host has only after `prepare` has installed them. */
 const ofBundle = ["containerd", "crictl", "ctr", "kubeadm", "kubectl", "kubelet"];
+/** Scripts that run on a worker, but are not installed there. */
+const broughtByHook = ["steps/leave.sh", "steps/uncordon.sh"];
 
 /** Folder with everything that steps use, because their user may not be able to read the project. */
 export class Sandbox {
@@ -134,7 +136,7 @@ export class Sandbox {
     private addHost(name: string): void {
         const host = new HostFolder(
             join(this.path, name),
-            name.startsWith("w") ? workerScripts("bundle") : allScripts(),
+            name.startsWith("w") ? [...workerScripts("bundle"), ...broughtByHook] : allScripts(),
         );
         const step = host.read("scripts/step");
         const ownPath = / PATH=\S+/;

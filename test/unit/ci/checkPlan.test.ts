@@ -28,6 +28,12 @@ const step = (op: string, name: string, state: object = {}): Step => ({
     [op === "create" ? "newState" : "oldState"]: { parent, ...state },
 });
 
+/** The steps for the component of m1 and its record. */
+const ofHost = (op: string, input: object = {}): Step[] => [
+    { op, urn: parent, oldState: {} },
+    { op, urn: urn(`${master}$pulumi:index:Stash`, "prod-m1-record"), oldState: { parent, inputs: { input } } },
+];
+
 function judge(...steps: Step[]): Judgement {
     const diagnostics = ["prod", "prod-eu"].map((name) => ({
         urn: `urn:pulumi:prod::kubeadm-ha::kubeadm:index:KubeadmCluster::${name}`,
@@ -70,8 +76,8 @@ describe("CI check of a plan", () => {
     it("begins with the preview's summary, and names resources only on request", () => {
         const { words } = judgePlan(planOf("grow"), {});
         assert.match(words, /^### Plan of plan\n\nKubernetes 1\.37\.2 at .* m6 joins\.\n\n- /);
-        assert.doesNotMatch(words, /hold|stage|back-ends/);
-        assert.match(judgePlan(planOf("grow"), { resources: true }).words, /^ {2}- create hold, host, join/m);
+        assert.doesNotMatch(words, /record|stage|back-ends/);
+        assert.match(judgePlan(planOf("grow"), { resources: true }).words, /^ {2}- create host, join/m);
     });
 
     it("counts as the engine does", () => {
@@ -113,12 +119,18 @@ describe("CI check of a plan", () => {
         assert.match(judge({ op: "delete", urn: parent, oldState: {} }).words, /Refused[\s\S]*prod-m1 leaves/);
     });
 
-    it("refuses to delete or replace a step of a master, and refuses unknown operations on it", () => {
-        for (const name of ["host", "join", "node", "reset"]) {
-            for (const op of ["delete", "replace", "delete-replaced", "discard", "something-new"]) {
-                assert.equal(judge(step(op, name)).passes, false, `${op} ${name}`);
+    it("refuses to delete or replace a master, and refuses unknown operations on it", () => {
+        for (const op of ["delete", "replace", "delete-replaced", "discard", "something-new"]) {
+            assert.equal(judge(...ofHost(op)).passes, false, op);
+        }
+        assert.ok(judge(...ofHost("update")).passes);
+    });
+
+    it("passes a replaced step of a master, which only runs again", () => {
+        for (const name of ["host", "join", "node"]) {
+            for (const op of ["update", "replace", "delete-replaced"]) {
+                assert.ok(judge(step(op, name)).passes, `${op} ${name}`);
             }
-            assert.ok(judge(step("update", name)).passes);
         }
     });
 
@@ -164,15 +176,17 @@ describe("CI check of a plan", () => {
         assert.equal(judge(back("m1"), back("m2"), record("1.36.3")).passes, false);
     });
 
-    it("passes steps that are dropped from the state, unless some of them would run", () => {
-        const retained = { retainOnDelete: true };
-        assert.ok(judge(step("delete", "node", retained), step("delete", "reset", retained)).passes);
-        assert.equal(judge(step("delete", "node"), step("delete", "reset", retained)).passes, false);
+    it("passes the deletion of a master only if its record says that it was lost", () => {
+        assert.ok(judge(...ofHost("delete", { lost: true }), step("delete", "forget")).passes);
+        assert.equal(judge(...ofHost("delete"), step("delete", "forget")).passes, false);
     });
 
     it("refuses to turn a master into a worker", () => {
         const joins = { op: "create", urn: urn("command:remote:Command", "prod-m1-join"), newState: {} };
-        assert.match(judge(step("delete", "join"), joins).words, /\(worker\) joins[\s\S]*Refused[\s\S]*m1 leaves/);
+        assert.match(
+            judge(...ofHost("delete"), step("delete", "join"), joins).words,
+            /\(worker\) joins[\s\S]*Refused[\s\S]*m1 leaves/,
+        );
     });
 
     it("passes a new initialization host, but refuses to delete its record", () => {

@@ -186,7 +186,10 @@ describe("check-plan's description", () => {
         });
 
         it(`does not take a login key that CI lacks for a change of the hosts, with ${type}`, () => {
-            const steps = ["hold", "host", "node"].map((kind) => step("update", ...ofMaster("prod-m1", kind)));
+            const steps = [
+                step("update", inside(`${master}$${stash}`, "prod-m1-record"), { parent: inside(master, "prod-m1") }),
+                ...["host", "node"].map((kind) => step("update", ...ofMaster("prod-m1", kind))),
+            ];
             const lacks = { ...step("update", cluster()), newState: { inputs: { missingLogin: "unknown" } } };
             assert.match(wordsOf([lacks, ...steps]), /Nothing changes, as far as[\s\S]*lacked the login key/);
             assert.match(wordsOf(steps), /has a new address or login/);

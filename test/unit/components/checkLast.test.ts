@@ -24,7 +24,14 @@ describe("the last check of a run", () => {
      */
     function check(
         reports: Record<string, string>,
-        { mustWork = ["w3"], leaving = [] as string[], drained = false, isExcluded = false, steps = [] },
+        {
+            mustWork = ["w3"],
+            leaving = [] as string[],
+            drained = false,
+            isExcluded = false,
+            steps = [],
+            isRecorded = true,
+        },
     ) {
         const workers = [{ name: "w3", host: "192.0.2.23", hostKey, drained }];
         const plan = planCluster(smallCluster({ workers, network: { cni: "none" } }));
@@ -44,7 +51,7 @@ describe("the last check of a run", () => {
         };
         Object.assign(console, { log() {}, warn() {} }); // where Pulumi writes without an engine
         const login = (host: string) => ({ connection: { host }, elevation: { how: "root" } });
-        const recorded = { hosts: [{ name: "w3", steps, isExcluded }], mustWork };
+        const recorded = { hosts: [{ name: "w3", steps, isExcluded }], mustWork, record: { isRecorded } };
         const inputs = { access: { login } };
         const done = waitForChangedHosts({ plan, inputs, checked: { previous } }, { recorded });
         return done.finally(() => Object.assign(console, { log: original.log, warn: original.warn }));
@@ -59,6 +66,12 @@ describe("the last check of a run", () => {
 
     it("needs no API server if the run has restarted nothing", () =>
         check({ w3: joined, m3: joined }, { mustWork: [] }));
+
+    it("leaves the hosts of an unfinished run to the next one if it is not recorded, as a destroy", async () => {
+        const reports = { m1: master(node("w3")), w3: joined };
+        await assert.rejects(check(reports, { mustWork: ["lb"] }), /in vain for lb to work/);
+        await check(reports, { mustWork: ["lb"], isRecorded: false });
+    });
 
     it("does not wait for a host that is off, and whose steps are excluded", () => check({}, { isExcluded: true }));
 

@@ -1,9 +1,11 @@
 import { strict as assert } from "node:assert";
 import { X509Certificate } from "node:crypto";
 import { stepTypes } from "../../../components/pulumi/pluginTypes";
+import { steps } from "../../../components/pulumi/steps";
 import { ConfigError } from "../../../config/validation/configError";
 import { externalCa, hostKey, pairCluster, smallCluster } from "../../support/configs/examples";
 import { type Registered, register, registered } from "../../support/engine/register";
+import { recordOf, recordsIn } from "../../support/records";
 
 const secretMark = "4dabf18193072939515e22adb298388d";
 
@@ -20,9 +22,8 @@ function isSecret(value: unknown): boolean {
 describe("resource graph", () => {
     it("names the resource of each step after the cluster, the host and the step", async () => {
         const names = commandsOf(await register(["c", smallCluster()])).map(({ name }) => name);
-        const node = (host: string) =>
-            ["hold", "host", "leave-hold", "join", "node"].map((step) => `c-${host}-${step}`);
-        const balancer = ["hold", "install-load-balancer", "first-back-end", "departures", "back-ends"].map(
+        const node = (host: string) => ["host", "join", "node"].map((step) => `c-${host}-${step}`);
+        const balancer = ["install-load-balancer", "first-back-end", "departures", "back-ends"].map(
             (step) => `c-lb-${step}`,
         );
         const stages = ["m1", "m2", "m3"].map((host) => `c-${host}-stage`);
@@ -39,15 +40,14 @@ describe("resource graph", () => {
         assert.deepEqual(names.sort(), expected.sort());
     });
 
-    it("has a component and five steps for a worker, and none for the identity of a node", async () => {
+    it("has a component, a record and three steps for a worker, and none for the identity of a node", async () => {
         const names = (await register(["c", smallCluster()])).map(({ name }) => name);
         assert.deepEqual(names.filter((name) => name.includes("w1")).sort(), [
             "c-w1",
-            "c-w1-hold",
             "c-w1-host",
             "c-w1-join",
-            "c-w1-leave-hold",
             "c-w1-node",
+            "c-w1-record",
         ]);
         assert.deepEqual(
             names.filter((name) => /^c-pki-(m1|observer)/.test(name)),
@@ -220,10 +220,11 @@ describe("resource graph", () => {
     });
 
     it("lets load balancers share an address only after they accept each other", async () => {
-        const commands = commandsOf(await register(["c", pairCluster()]));
+        const resources = await register(["c", pairCluster()]);
         const created = (name: string) => {
-            const { inputs } = commands.find((one) => one.name === name) ?? assert.fail(name);
-            return [inputs.create, inputs.delete].map((command) => String(command).split("/step ")[1]);
+            const { inputs } = commandsOf(resources).find((one) => one.name === name) ?? assert.fail(name);
+            const { step, args } = recordOf(resources, `${name}-undo`);
+            return [inputs.create.split("/step ")[1], [steps[step].undo, ...args].join(" ")];
         };
         assert.deepEqual(created("c-lb1-peer-192.0.2.10"), ["add-peer 192.0.2.10", "remove-peer 192.0.2.10"]);
         assert.deepEqual(created("c-lb2-virtual-ip-192.0.2.10"), [
@@ -232,20 +233,61 @@ describe("resource graph", () => {
         ]);
     });
 
+    it("stores no delete but the guard's, with either runner", async () => {
+        const workers = smallCluster().workers?.map((worker) => ({ ...worker, drained: true }));
+        const etcd = { topology: "external" as const, hosts: [{ name: "e1", host: "192.0.2.31", hostKey }] };
+        for (const runner of ["plugin", "command"] as const) {
+            const commands = commandsOf(await register(["c", pairCluster({ workers, etcd, runner })]));
+            assert.deepEqual(
+                commands.filter(({ inputs }) => inputs.delete).map(({ name }) => name),
+                ["c-deletion-guard"],
+            );
+        }
+    });
+
+    it("lets nodes leave before etcd members and load balancers, and an address before its peers", async () => {
+        const etcd = { topology: "external" as const, hosts: [{ name: "e1", host: "192.0.2.31", hostKey }] };
+        const resources = await register(["c", pairCluster({ etcd })]);
+        const records = [...recordsIn(resources).keys()];
+        const outlasting = (name: string) => {
+            const { dependencies } = resources.find((one) => one.name === name) ?? assert.fail(name);
+            return records.filter((other) => dependencies.some((urn) => urn.endsWith(`::${other}`))).sort();
+        };
+        const addresses = ["c-lb1-virtual-ip-192.0.2.9-undo", "c-lb2-virtual-ip-192.0.2.10-undo"];
+        const peers = ["c-lb1-peer-192.0.2.10-undo", "c-lb2-peer-192.0.2.9-undo"];
+        for (const node of ["m1", "m2", "m3", "w1"]) {
+            const expected = ["c-e1-record", "c-lb1-record", "c-lb2-record", ...addresses];
+            assert.deepEqual(outlasting(`c-${node}-record`), expected.sort(), node);
+        }
+        for (const [index, record] of ["c-lb1-record", "c-lb2-record"].entries()) {
+            assert.deepEqual(outlasting(addresses[index]), [record, ...peers].sort());
+            assert.deepEqual(outlasting(peers[index]), [record]);
+        }
+    });
+
+    it("keeps each login in a record as a secret", async () => {
+        const resources = await register(["c", { ...smallCluster({ ssh: { user: "ops" } }), sudoPassword: "horse" }]);
+        const records = recordsIn(resources);
+        assert.equal(records.size, 5);
+        for (const [name, { login }] of records) {
+            const { input } = resources.find((one) => one.name === name).inputs;
+            assert.deepEqual(login.elevation, { how: "password", password: "horse" });
+            assert.ok(isSecret(input) || isSecret(input.login), name);
+        }
+    });
+
     it("connects to no lost load balancer, but the other one still accepts it", async () => {
         const { loadBalancers = [] } = pairCluster();
         const lost = loadBalancers.map((one) => ({ ...one, lost: one.name === "lb1" }));
-        const commands = commandsOf(await register(["c", pairCluster({ loadBalancers: lost })]));
-        const ofLost = commands.filter(({ name }) => name.startsWith("c-lb1-"));
-        assert.deepEqual(ofLost.map(({ name }) => name).sort(), [
-            "c-lb1-hold",
-            "c-lb1-install-load-balancer",
-            "c-lb1-peer-192.0.2.10",
-            "c-lb1-peer-192.0.2.10-hold",
-            "c-lb1-virtual-ip-192.0.2.9",
-            "c-lb1-virtual-ip-192.0.2.9-hold",
-        ]);
-        assert.ok(ofLost.every(({ inputs }) => !inputs.create && !inputs.update && !inputs.delete));
+        const resources = await register(["c", pairCluster({ loadBalancers: lost })]);
+        const commands = commandsOf(resources);
+        assert.deepEqual(
+            resources.map(({ name }) => name).filter((name) => name.startsWith("c-lb1-")),
+            ["c-lb1-record"],
+        );
+        const { login, ...record } = recordOf(resources, "c-lb1-record");
+        assert.deepEqual([record.lost, login], [true, undefined]);
+        assert.equal(recordOf(resources, "c-lb2-peer-192.0.2.9-undo").lost, true);
         assert.ok(commands.some(({ name }) => name === "c-lb2-peer-192.0.2.9"));
     });
 

@@ -80,7 +80,8 @@ describe("the machine of a host that leaves", () => {
     const ofServer = "w2 gets the resource server of w1, which changes";
     /** w1 at 192.0.2.21 leaves, and w2 is listed. */
     function successors(host, records = {}, machine = undefined) {
-        const previous = previousWith(["m1", "w1"], { "w1-host": { connection: { host: "192.0.2.21", port: 22 } } });
+        const input = { host: "w1", role: "worker", login: { connection: { host: "192.0.2.21", port: 22 } } };
+        const previous = previousWith(["m1", "w1"], { "w1-record": { input } });
         const plan = planCluster(smallCluster({ masters, workers: [{ name: "w2", host }] }));
         const machines = machine ? [{ name: "w2", role: "worker", ...machine }] : [];
         return reusedMachines(plan, { ...previous, machines: new Map(Object.entries(records)) }, machines);

@@ -3,6 +3,7 @@ import type { KubeadmClusterArgs } from "../../../components/cluster/cluster";
 import { commandType, hostStepType, stepTypes } from "../../../components/pulumi/pluginTypes";
 import { externalCa, hostKey, smallCluster } from "../../support/configs/examples";
 import { register } from "../../support/engine/register";
+import { recordOf } from "../../support/records";
 
 const host = (name: string, address: string) => ({ name, host: address, hostKey });
 
@@ -98,10 +99,11 @@ describe("steps that run only once per cluster", () => {
 
     it("leave no command of a lost host that an update or deletion could run", async () => {
         const resources = await register(["c", configurations["stacked etcd, one master lost"]]);
-        for (const name of ["c-m4-host", "c-m4-node", "c-m4-hold", "c-m4-leave-hold"]) {
-            const [{ inputs }] = resources.filter((resource) => resource.name === name);
-            assert.deepEqual([inputs.create, inputs.update, inputs.delete, inputs.stdin], Array(4).fill(undefined));
-        }
+        const own = resources.filter(({ name }) => name.startsWith("c-m4-"));
+        assert.deepEqual(own.map(({ name }) => name).sort(), ["c-m4-forget", "c-m4-record"]);
+        assert.doesNotMatch(JSON.stringify(resources.map(({ inputs }) => inputs.connection)), /192\.0\.2\.14/);
+        const { lost, login } = recordOf(resources, "c-m4-record");
+        assert.deepEqual([lost, login], [true, undefined]);
     });
 });
 

@@ -77,7 +77,7 @@ describe("names of a host's resources", () => {
         const found = names.map((name) => kindOf(name, nodeOf(name)));
         assert.deepEqual(
             kinds.all.filter((kind) => !found.includes(kind)),
-            ["forget-former", "rejoin", "machine-ids", "machine-guard", "paused", "removals"],
+            ["forget-former", "rejoin", "machine-ids", "machine-guard", "paused"],
         );
     });
 
@@ -130,6 +130,9 @@ describe("names of a host's resources", () => {
                     forgotten((state) => withoutControlPlane(state, "c", ["m1", "m2"])),
                     stepsOf(/^c-(m|lb)\d/),
                 );
+                const state = JSON.stringify({ deployment: { resources: states[runner] } });
+                assert.match(state, /c-lb1-record/);
+                assert.doesNotMatch(withoutControlPlane(state, "c", ["m1"]), /c-(m|lb)\d-record"|c-lb[^"]*-undo"/);
             });
         });
     }

@@ -68,26 +68,28 @@ describe("limits of runner: command", () => {
     describe("with an SSH agent", () => {
         const bastion = { host: "192.0.2.1", hostKey };
         const warnings = (config: ClusterConfig, platform: NodeJS.Platform, socket = folder): string =>
-            commandRunnerWarnings(planCluster(config), socket, { platform }).join();
+            commandRunnerWarnings(planCluster(config), socket, { platform })
+                .filter((words) => words.includes("SSH agent"))
+                .join();
 
         it("warns before the connections that stay open exhaust the agent's files", () => {
-            assert.equal(warnings(clusterOf(60), "darwin"), "");
-            assert.match(warnings(clusterOf(61), "darwin"), /about 244 connections to the SSH agent/);
-            assert.equal(warnings(clusterOf(61), "darwin", ""), "");
-            assert.equal(warnings(clusterOf(61), "linux"), "");
+            assert.equal(warnings(clusterOf(120), "darwin"), "");
+            assert.match(warnings(clusterOf(121), "darwin"), /about 242 connections to the SSH agent/);
+            assert.equal(warnings(clusterOf(121), "darwin", ""), "");
+            assert.equal(warnings(clusterOf(121), "linux"), "");
         });
 
         it("counts the logins at a bastion, too", () => {
-            assert.equal(warnings(clusterOf(30, { bastion }), "darwin"), "");
-            assert.match(warnings(clusterOf(31, { bastion }), "darwin"), /about 248 connections/);
-            assert.match(warnings(clusterOf(127, { bastion }), "linux"), /about 1016 connections/);
+            assert.equal(warnings(clusterOf(60, { bastion }), "darwin"), "");
+            assert.match(warnings(clusterOf(61, { bastion }), "darwin"), /about 244 connections/);
+            assert.match(warnings(clusterOf(253, { bastion }), "linux"), /about 1012 connections/);
         });
 
         it("expects as many logins for a host as a creation has", async () => {
             const logins = async (hosts: number): Promise<number> =>
                 (await register(["c", clusterOf(hosts)])).filter(({ inputs }) => inputs.connection && inputs.create)
                     .length;
-            assert.equal((await logins(6)) - (await logins(5)), 4);
+            assert.equal((await logins(6)) - (await logins(5)), 2);
         });
     });
 });

@@ -1,11 +1,11 @@
 import { strict as assert } from "node:assert";
-import { execFileSync } from "node:child_process";
 import { commandRunnerWarnings } from "../../../components/cluster/runnerChoice";
 import { revealed } from "../../../components/pulumi/markedSecrets";
 import { commandType, hostStepType } from "../../../components/pulumi/pluginTypes";
 import { planCluster } from "../../../config/clusterPlan";
 import { hostKey, smallCluster } from "../../support/configs/examples";
 import { register } from "../../support/engine/register";
+import { recordsIn } from "../../support/records";
 
 const host = (name, number, more = {}) => ({ name, host: `192.0.2.${number}`, hostKey, ...more });
 const lost = { lost: true };
@@ -28,9 +28,12 @@ describe("runner: command", () => {
     for (const [title, config] of Object.entries(configurations)) {
         describe(title, () => {
             let steps = [];
+            let records = new Map();
             let resources = [];
             before(async () => {
-                steps = (await register(["c", config])).filter(({ type }) => type === hostStepType);
+                const ofPlugin = await register(["c", config]);
+                steps = ofPlugin.filter(({ type }) => type === hostStepType);
+                records = recordsIn(ofPlugin);
                 resources = await register(["c", { ...config, runner: "command" }]);
             });
             const command = (name) => resources.find((one) => one.type === commandType && one.name === name)?.inputs;
@@ -52,29 +55,24 @@ describe("runner: command", () => {
                 );
             });
 
-            it("gives each delete the stdin that the plugin gives it", () => {
-                for (const { name, inputs } of steps.filter((step) => step.inputs.delete)) {
-                    const { delete: last, stdin } = revealed(command(`${name}-undo`) ?? command(name));
-                    assert.ok(last.endsWith(inputs.delete), name);
-                    const filter = `${last.slice(0, -inputs.delete.length)}cat`;
-                    assert.equal(`${execFileSync("sh", ["-c", filter], { input: stdin })}`, revealed(inputs.lastStdin));
-                }
+            it("has the plugin's records, and gives the guard's delete the same stdin", () => {
+                assert.ok(records.size > 0);
+                assert.deepEqual(recordsIn(resources), records);
+                const guard = revealed(steps.find(({ name }) => name === "c-deletion-guard").inputs);
+                const { delete: last, stdin } = revealed(command("c-deletion-guard"));
+                assert.deepEqual([last, stdin], [guard.delete, guard.stdin]);
             });
         });
     }
 
-    it("keeps each delete of a lost load balancer, without its command", async () => {
-        const config = { ...configurations["every kind of host"], runner: "command" };
-        const loadBalancers = config.loadBalancers.map((one) => ({ ...one, lost: false }));
-        const ofHost = async (changes) =>
-            (await register(["c", { ...config, ...changes }])).filter(({ name }) => name.startsWith("c-lb3-"));
-        const deletes = (await ofHost({ loadBalancers })).filter(({ inputs }) => inputs.delete).map(({ name }) => name);
-        const kept = (await ofHost({})).filter(({ inputs }) => !inputs.delete).map(({ name }) => name);
-        assert.notDeepEqual(deletes, []);
+    it("keeps only the record of a lost load balancer, without its login", async () => {
+        const resources = await register(["c", { ...configurations["every kind of host"], runner: "command" }]);
         assert.deepEqual(
-            deletes.filter((name) => !kept.includes(name)),
-            [],
+            resources.map(({ name }) => name).filter((name) => name.startsWith("c-lb3-")),
+            ["c-lb3-record"],
         );
+        const { lost, login } = recordsIn(resources).get("c-lb3-record");
+        assert.deepEqual([lost, login], [true, undefined]);
     });
 
     it("warns of many hosts, and of an SSH agent that is gone", () => {

@@ -1,13 +1,14 @@
 import { strict as assert } from "node:assert";
 import { hostKey, smallCluster } from "../../support/configs/examples";
 import { type Registered, register } from "../../support/engine/register";
+import { recordOf } from "../../support/records";
 
 const hosts = (prefix: string, first: number) =>
     [1, 2, 3, 4, 5].map((number) => ({ name: `${prefix}${number}`, host: `192.0.2.${first + number}`, hostKey }));
 const masters = hosts("m", 10);
 const members = hosts("e", 30);
 const resourcesOfMaster = (name: string) =>
-    ["", "-hold", "-host", "-join", "-leave-hold", "-node", "-stage"].map((end) => `c-${name}${end}`);
+    ["", "-host", "-join", "-node", "-record", "-stage"].map((end) => `c-${name}${end}`);
 
 describe("components on Pulumi's mocks", () => {
     let three: Registered[];
@@ -39,8 +40,8 @@ describe("components on Pulumi's mocks", () => {
         assert.deepEqual(onlyIn(five, four), resourcesOfMaster("m1"));
         assert.deepEqual(onlyIn(four, five), []);
         assert.deepEqual(backends(four), backends(five).slice(1));
-        assert.match(inputsOf(five, "c-m1-node").delete, /step leave$/);
-        assert.match(inputsOf(five, "c-m1-host").delete, /step reset$/);
+        const { role, login, lost } = recordOf(five, "c-m1-record");
+        assert.deepEqual([role, login.connection.host, lost], ["master", "192.0.2.11", undefined]);
         assert.equal(inputsOf(four, "c-first-master-found").update, undefined);
     });
 

@@ -93,6 +93,16 @@ describe("another version of Pulumi's SDK in the user's project", () => {
             false,
         ));
 
+    it("is refused by name if it has started the program, and knows no hooks", () =>
+        withCopy("3.150.0", "nothing", (folder) => {
+            const [script] = process.argv.splice(1, 1, join(folder, "cmd/run/index.js"));
+            try {
+                assert.throws(construct, /@pulumi\/pulumi 3\.150\.0 .* is too old/);
+            } finally {
+                process.argv[1] = script;
+            }
+        }));
+
     it("fails the run if it exports hidden fields", () => {
         const component = { urn: "urn", key: "PRIVATE KEY" };
         hideFields(component as unknown as pulumi.Resource);

@@ -1,11 +1,9 @@
 import { strict as assert } from "node:assert";
 import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { resolved } from "../../../components/pulumi/resolved";
-import { kinds } from "../../../components/pulumi/resourceNames";
-import { deletesOn, scriptsOn, steps, storedArguments } from "../../../components/pulumi/steps";
+import { scriptsOn, steps, storedArguments } from "../../../components/pulumi/steps";
 import { Host } from "../../../components/ssh/host";
 import { allScripts } from "../../../components/ssh/hostScripts";
 import { projectFolder } from "../../../toolchain/projectState";
@@ -14,7 +12,9 @@ const roles = ["master", "worker", "etcd", "load-balancer"] as const;
 const lib = join(projectFolder, "hosts", "lib");
 
 describe("the table of steps", () => {
-    const scripts = [...new Set(roles.flatMap(scriptsOn))];
+    const undoneOn = (role) => Object.values(steps).flatMap(({ on, undo }) => (on.includes(role) && undo) || []);
+    const undoing = ["leave", "leave-etcd", "reset", "remove-load-balancer", ...roles.flatMap(undoneOn)];
+    const scripts = [...new Set([...roles.flatMap(scriptsOn), ...undoing])];
     /** Returns the scripts for which this condition of hosts/lib/core/cluster-id.sh holds. */
     const scriptsWhere = (condition: string) => {
         const program = `. "$STEP_LIB/core/cluster-id.sh"
@@ -33,26 +33,13 @@ describe("the table of steps", () => {
     });
 
     it("has the same scripts for load balancers as role_of_step", () => {
-        assert.deepEqual(scriptsWhere('[ "$(cluster_id_role)" = load-balancer ]'), new Set(scriptsOn("load-balancer")));
+        const own = [...scriptsOn("load-balancer"), ...undoneOn("load-balancer"), "remove-load-balancer"];
+        assert.deepEqual(scriptsWhere('[ "$(cluster_id_role)" = load-balancer ]'), new Set(own));
     });
 
-    it("has the same deletes as leaves_other_cluster_alone", () => {
-        const deletes = roles.flatMap(deletesOn).map((name) => steps[name].delete);
-        assert.deepEqual(scriptsWhere("leaves_other_cluster_alone"), new Set(deletes));
-    });
-
-    it("counts only a host's own life as its membership, so that check-plan takes no other delete for a removal", () => {
-        assert.deepEqual([...kinds.membership].sort(), ["host", "join", "join-etcd", "leave-etcd", "node", "reset"]);
-    });
-
-    it("has the same holds of whole hosts as note_configured_host", () => {
-        const text = readFileSync(join(lib, "core", "hold.sh"), "utf8");
-        for (const role of ["worker", "load-balancer"] as const) {
-            const own = Object.values(steps).filter(({ on }) => on.includes(role));
-            const first = own.find(({ deliversScripts }) => deliversScripts);
-            const held = own.filter(({ hold }) => hold).map((step) => step.delete);
-            assert.match(text, new RegExp(`${first.create}\\) deletes='?${held.sort().join(" ")}'? ;;`));
-        }
+    it("has the same undoing scripts as undoes_something and leaves_other_cluster_alone", () => {
+        assert.deepEqual(scriptsWhere("undoes_something"), new Set(undoing));
+        assert.deepEqual(scriptsWhere("leaves_other_cluster_alone"), new Set(undoing));
     });
 });
 

@@ -4,7 +4,7 @@ import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
-import { asRoot, type Elevation, elevationOf, stdinFor } from "../../../components/ssh/sudo";
+import { asRoot, type Elevation, stdinFor } from "../../../components/ssh/sudo";
 
 const withPassword: Elevation = { how: "password", password: "right horse" };
 
@@ -30,19 +30,6 @@ describe("sudo", () => {
     it("ignores a line break at the end of the password", async () => {
         const stdin = stdinFor("", { how: "password", password: "right horse\n" });
         assert.equal(await plainOf(stdin), "right horse\nright horse\n\n");
-    });
-
-    it("is detected from the command and stdin of a step", async () => {
-        for (const elevation of [{ how: "root" }, { how: "passwordless" }, withPassword] as Elevation[]) {
-            const command = asRoot("sh -c 'read -r s && exec step prepare'", elevation);
-            assert.deepEqual(elevationOf(command, await plainOf(stdinFor("archive\n", elevation))), elevation);
-        }
-    });
-
-    it("is detected from the commands that versions 0.4.0 and 0.6.0 have stored", () => {
-        assert.deepEqual(elevationOf("sudo -n step leave", ""), { how: "passwordless" });
-        const command = `sh -c 'IFS= read -r p; printf "%s\\n" "$p" | sudo -k -S -p "" -v && exec sudo -k -S' step leave`;
-        assert.deepEqual(elevationOf(command, "right horse\nright horse\n\n"), withPassword);
     });
 
     /**

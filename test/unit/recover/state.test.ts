@@ -27,6 +27,17 @@ function step(of: Part, name: string, more: Record<string, unknown> = {}): Part 
     return { urn: urn(`${of.urn.split("::")[2]}$${command}`, name), type: command, parent: of.urn, ...more };
 }
 
+function record(of: Part, host: string, how = "root"): Part {
+    const type = "pulumi:index:Stash";
+    const input = { host, login: secret({ connection, elevation: { how } }) };
+    return {
+        urn: urn(`${of.urn.split("::")[2]}$${type}`, `prod-${host}-record`),
+        type,
+        parent: of.urn,
+        outputs: { input },
+    };
+}
+
 const connection = { host: "192.0.2.11", port: 22, user: "ops", privateKey: secret("KEY") };
 const [m1, m2, m3] = ["m1", "m2", "m3"].map((name) => component("kubeadm:index:JoiningMaster", name));
 const lb = component("kubeadm:index:LoadBalancer", "lb");
@@ -47,9 +58,9 @@ const resources: Part[] = [
         parent: m2.urn,
     },
     prepared(m3, "m3", "sh -c 'read -r s'", "ARCHIVE"), // has not joined
-    step(lb, "prod-lb-install-load-balancer", {
-        outputs: { connection, delete: "/x/step remove-load-balancer", lastStdin: "" },
-    }),
+    step(lb, "prod-lb-install-load-balancer"),
+    ...[record(m1, "m1", "passwordless"), record(m2, "m2"), record(m3, "m3"), record(lb, "lb")],
+    record(w1, "w1"), // its first step has refused it
     ...[gate, m2Joined, step(m1, "prod-m1-join", { dependencies: [gate.urn] })],
     step(m2, "prod-m2-drain", { deletedWith: m2Joined.urn }),
     step(m2, "prod-m2-leave", { deletedWith: gate.urn }),
@@ -88,12 +99,16 @@ describe("stack state for a recovery", () => {
         const hosts = (type, letter, kinds, parent = root) =>
             [2, 10, 1].flatMap((number) => {
                 const host = { ...component(`kubeadm:index:${type}`, `${letter}${number}`), parent };
-                return [host, ...kinds.map((kind) => step(host, `prod-${letter}${number}-${kind}`, { inputs }))];
+                return [
+                    host,
+                    record(host, `${letter}${number}`),
+                    ...kinds.map((kind) => step(host, `prod-${letter}${number}-${kind}`, { inputs })),
+                ];
             });
         const saved = [
             { urn: root, type: cluster },
             etcd,
-            ...hosts("EtcdMember", "e", ["reset"], etcd.urn),
+            ...hosts("EtcdMember", "e", ["prepare"], etcd.urn),
             ...hosts("JoiningMaster", "m", ["host", "join"]),
             ...hosts("Worker", "w", ["host", "join"]),
             ...hosts("LoadBalancer", "lb", ["install-load-balancer"]),
@@ -109,11 +124,11 @@ describe("stack state for a recovery", () => {
         assert.deepEqual(clustersInState('{"version":3,"deployment":{}}'), []);
     });
 
-    it("loses only the steps of dropped masters and references to them", () => {
+    it("loses only the steps and records of dropped masters and references to them", () => {
         const { deployment, ...rest } = JSON.parse(withoutNodes(exported, "prod", ["m2"]));
         assert.deepEqual(rest, { version: 3 });
         const left: Part[] = deployment.resources;
-        const dropped = ["prod-m2-host", "prod-m2-join", "prod-m2-drain", "prod-m2-leave"];
+        const dropped = ["prod-m2-host", "prod-m2-join", "prod-m2-drain", "prod-m2-leave", "prod-m2-record"];
         const names = (parts: Part[]) => parts.map((part) => part.urn.split("::").pop() as string);
         assert.deepEqual(
             names(left),
