@@ -138,9 +138,8 @@ describePart("adopting a kubeadm cluster", { hosts: ["m1", "m2", "m3", "w1"], cr
             assert.equal(cluster.kubectl("get", "pod", "hello", containerId), container);
         });
 
-        it("keeps the PKI and does not adopt again after an update from version 0.1.0", async () => {
+        it("keeps the PKI and does not adopt again if another master is marked as adopted", async () => {
             cluster.up(cluster.withPlugin());
-            await cluster.leaveAsVersion010();
             cluster.change({ masters: [...cluster.settings.masters].reverse() });
             await cluster.underWrites(() => cluster.upWithHosts({ m2: {}, m4: { adopt: true } }));
             await cluster.isSettled();

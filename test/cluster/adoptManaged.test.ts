@@ -26,13 +26,17 @@ describePart(
         });
 
         it("refuses new masters if the stack lacks the settings, and changes nothing", async () => {
+            const before = cluster.settings;
+            // The destroy runs the program, so the stack file keeps these until then.
+            cluster.change({ ...cluster.hostsWith({ m1: { adopt: true } }), network: { cni: "none" }, protect: false });
             cluster.upFails(
-                { ...cluster.hostsWith({ m1: { adopt: true } }), network: { cni: "none" }, protect: false },
+                {},
                 /m1: kube-apiserver: the argument --encryption-provider-config, with the text of \/etc\/kubernetes\/enc\/enc.yaml/,
                 /m1: kube-apiserver: the volume \/var\/log\/kubernetes\/audit /,
             );
             assert.equal(await on("m1", "ls -d /etc/kubeadm-ha /usr/local/lib/kubeadm-ha; true"), "");
             cluster.stack.destroyOrThrow();
+            cluster.change({ protect: undefined, ...before });
         });
 
         it("gets them from 'init --from', with its files as secrets", () => {

@@ -1,5 +1,4 @@
 import { strict as assert } from "node:assert";
-import { told } from "../support/engine/told";
 import { withExternalEtcd } from "../support/lab/externalEtcd";
 import { cluster, describePart } from "../support/lab/parts";
 import { labHost } from "../support/lab/userCluster";
@@ -51,11 +50,9 @@ describePart("members of an external etcd", withExternalEtcd(["m2", "m3", "w1"])
         await cluster.isSettled();
     });
 
-    it("does not initialize etcd again after an update from version 0.1.0", async () => {
-        await cluster.leaveAsVersion010();
+    it("does not initialize etcd again if its hosts and the masters change their order", async () => {
         const etcd = { ...cluster.externalEtcd, hosts: [...cluster.externalEtcd.hosts].reverse() };
         cluster.change({ etcd, masters: [...cluster.settings.masters].reverse() });
-        assert.match(told(cluster.stack.plan()), /^update kubeadm-ha:index:HostStep \S+-etcd-found/m);
         await cluster.underWrites(() => cluster.up());
         await cluster.isSettled();
     });

@@ -19,13 +19,8 @@ describePart("removing masters", { hosts: ["m1", "m2", "m3", "m4", "m5", "w1"] }
             /a watch delivered \d+ after \d+/,
         ));
 
-    it("does not initialize again after the first master left and version 0.1.0 is updated", async () => {
-        cluster.up({ ...cluster.withPlugin(), protect: false });
-        await cluster.leaveAsVersion010();
-        const updated = cluster.stack.plan().flatMap(({ operation, name }) => (operation === "update" ? name : []));
-        for (const name of ["first-master-found", "lb-first-back-end", "m5-join"]) {
-            assert.ok(updated.includes(`${cluster.stack.name}-${name}`), name);
-        }
+    it("does not initialize again after the first master left, in the change to the plugin", async () => {
+        cluster.change({ ...cluster.withPlugin(), protect: false });
         await upWithoutBrokenWatches({});
         await cluster.areClean(["m1", "m2"]);
     });

@@ -64,7 +64,8 @@ describePart("a cluster whose state is lost", {}, () => {
     it("is left alone by the former stack, which removes a worker and is destroyed", async () => {
         withLostState(cluster.stack, lost, () => {
             cluster.upFails({ workers: [] }, /step departures failed: this host belongs to another cluster/);
-            const { output } = cluster.stack.pulumi(["destroy", "--yes", "--skip-preview", "--continue-on-error"]);
+            const options = ["--run-program", "--yes", "--skip-preview", "--continue-on-error"];
+            const { output } = cluster.stack.pulumi(["destroy", ...options]);
             assert.match(output, /m1: now belongs to another cluster, and is left unchanged/);
         });
         await cluster.consistsOf(["m1", "m2"], ["w1"]);

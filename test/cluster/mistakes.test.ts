@@ -1,12 +1,14 @@
 import { strict as assert } from "node:assert";
-import { execFileSync } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
+import type { ClusterConfig } from "../../config/schema/cluster";
+import { pieceFolder } from "../../toolchain/locate";
 import { projectFolder } from "../../toolchain/projectState";
+import { runIn } from "../support/engine/freshClone";
 import { LabCluster } from "../support/lab/labCluster";
 
 const masters = ["m1", "m2", "m3"];
-const program = ["components", "config", "hosts", "index.ts", "package", "package.json", "status", "Pulumi.yaml"];
+const program = "components config hosts index.ts package package.json status tsconfig.json Pulumi.yaml".split(" ");
 
 describe("mistakes in Pulumi commands on a cluster that 05c9130 has created @long", function () {
     this.timeout(900_000);
@@ -18,13 +20,9 @@ describe("mistakes in Pulumi commands on a cluster that 05c9130 has created @lon
     before(async () => {
         cluster = new LabCluster("mistakes");
         await cluster.lab.up(["lb", ...masters, "w1"]);
-        // The newest version that d2142f8 accepts.
-        const packages = { source: "bundle" as const, url: "file:///media/kubeadm-ha/1.36.3" };
-        cluster.stack.configure({
-            cluster: cluster.config(masters, ["w1"], { kubernetesVersion: "1.36.3", packages }),
-        });
         cluster.stack.variables = { PULUMI_NODEJS_TRANSPILE_ONLY: "true" };
-        cluster.stack.paths = [join(projectFolder, "package")];
+        // On the PATH, today's plugin also serves a library that asks for an earlier patch release.
+        cluster.stack.paths = [join(projectFolder, "package"), pieceFolder("pulumi-resource-random")];
         withRelease("05c9130", () => cluster.stack.upOrThrow());
         await cluster.consistsOf(masters, ["w1"]);
         cluster.kubectl("create", "secret", "generic", "precious", "--from-literal=word=kept");
@@ -33,11 +31,14 @@ describe("mistakes in Pulumi commands on a cluster that 05c9130 has created @lon
     });
     after(() => cluster?.remove());
 
-    it("wipes nothing if the masters' first steps are replaced, in the first run of this version and later", async () => {
+    it("refuses --replace in the first run of this version, and wipes nothing with it later", async () => {
         await cluster.underWrites(() => {
-            assert.match(cluster.stack.upOrThrow("--replace", "**-m*-host").output, /m3: skips reset/);
-            const more = ["**-host", "**-found", "**-join", "**-lb-*"].flatMap((urn) => ["--replace", urn]);
-            cluster.stack.upOrThrow(...more);
+            const { status, output } = cluster.stack.up("--replace", "**-m*-host");
+            assert.notEqual(status, 0, output);
+            assert.match(output, /error: .*state migration/);
+            cluster.stack.upOrThrow();
+            const more = ["**-host", "**-found", "**-join", "**-node", "**-record", "**-lb-*"];
+            cluster.stack.upOrThrow(...more.flatMap((urn) => ["--replace", urn]));
         });
         await assertUnharmed();
     });
@@ -93,15 +94,29 @@ describe("mistakes in Pulumi commands on a cluster that 05c9130 has created @lon
         return Promise.all(cluster.hostsOn().map(async (host) => (await cluster.lab.ssh(host, digest)).stdout));
     }
 
+    function configure(changes: Partial<ClusterConfig> = {}) {
+        // The newest version that d2142f8 accepts.
+        const packages = { source: "bundle" as const, url: "file:///media/kubeadm-ha/1.36.3" };
+        cluster.stack.configure({
+            cluster: cluster.config(masters, ["w1"], { kubernetesVersion: "1.36.3", packages, ...changes }),
+        });
+    }
+
+    /** Uses a commit's program, with the libraries of its lock file, and without the lab's settings that it does not know. */
     function withRelease(commit, act) {
         const folder = join(cluster.stack.folder, commit);
-        mkdirSync(folder, { recursive: true });
-        execFileSync("sh", ["-c", 'git archive "$0" | tar -xC "$1"', commit, folder], { cwd: projectFolder });
+        if (!existsSync(folder)) {
+            mkdirSync(folder);
+            runIn(projectFolder, "sh", "-c", 'git archive "$0" | tar -xC "$1"', commit, folder);
+            runIn(folder, "npm", "ci", "--prefer-offline", "--no-audit", "--no-fund", "--ignore-scripts");
+        }
         useProgram(folder);
+        configure({ network: undefined, protect: undefined, runner: undefined });
         try {
             act();
         } finally {
             useProgram(projectFolder);
+            configure();
         }
     }
 
@@ -110,5 +125,7 @@ describe("mistakes in Pulumi commands on a cluster that 05c9130 has created @lon
             rmSync(join(cluster.stack.folder, part), { recursive: true, force: true });
             cpSync(join(folder, part), join(cluster.stack.folder, part), { recursive: true });
         }
+        rmSync(join(cluster.stack.folder, "node_modules"));
+        symlinkSync(join(folder, "node_modules"), join(cluster.stack.folder, "node_modules"));
     }
 });

@@ -76,7 +76,7 @@ describePart("hosts that belong to another cluster", { hosts: ["m1", "w1"] }, ()
         const { masters, workers } = cluster.settings;
         cluster.upFails(
             { masters: [...masters, ...workers], workers: [] },
-            /w1: step prepare failed: this host is a worker of the cluster, and the configuration makes it a master/,
+            /w1 has the role worker in the cluster, and the configuration gives it the role master/,
         );
         cluster.up();
         await cluster.hasItsHosts();

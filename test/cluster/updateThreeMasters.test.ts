@@ -25,4 +25,23 @@ describePart("update of kubeadm-ha from its last release, with three masters", n
         assert.equal(await scripts(), before);
         cluster.stack.takeSnapshot();
     });
+
+    it("removes a master and a worker without failed requests, and wipes them", async () => {
+        await cluster.underClients(() => cluster.upWithHosts({ m1: null, w2: null }), "m2");
+        await cluster.isSettled();
+        await cluster.areClean(["m1", "w2"]);
+    });
+
+    it("is deleted by 'pulumi destroy' only with --run-program, which leaves clean hosts", async () => {
+        cluster.up({ protect: false });
+        const { status, output } = cluster.stack.pulumi(["destroy", "--yes", "--skip-preview"]);
+        assert.notEqual(status, 0, output);
+        assert.match(output, /--run-program/);
+        await cluster.isSettled();
+
+        cluster.destroy();
+        await cluster.areClean(["m2", "m3", "w1"]);
+        const { stdout } = await cluster.lab.ssh("lb", "systemctl is-active kubeadm-ha-load-balancer || true");
+        assert.equal(stdout.trim(), "inactive");
+    });
 });

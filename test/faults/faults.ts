@@ -31,8 +31,8 @@ export interface Fault {
 
 const onHost = (scene: Scene, command: string) => scene.cluster.lab.ssh(scene.host, command, { check: false });
 
-/** Finds the step's process. Its child processes belong to the same session of sshd. */
-const stepProcess = "pgrep -o -f '^[b]ash /usr/local/lib/kubeadm-ha/steps/'";
+/** Finds the step's process. Its child processes belong to the same session of sshd. A step that undoes runs from a temporary folder. */
+const stepProcess = "pgrep -o -f '^[b]ash (/usr/local/lib/kubeadm-ha|/run/tmp[.][^/]+)/steps/'";
 
 /** File that fills the disk. */
 const filler = "/var/filler";

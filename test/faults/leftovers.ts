@@ -33,7 +33,7 @@ export async function stepsAtWork(cluster: FaultCluster, hosts: string[]): Promi
     const found = hosts.map(async (host) => {
         const { stdout } = await cluster.lab.ssh(
             host,
-            "pgrep -af '[k]ubeadm-ha/step|^[k]ubeadm |^[k]ubectl |^[/]usr/local/bin/kubeadm'; " +
+            "pgrep -af '[k]ubeadm-ha/step|/run/tmp[.][^/]+/step|^[k]ubeadm |^[k]ubectl |^[/]usr/local/bin/kubeadm'; " +
                 "[ ! -e /run/kubeadm-ha-locks/step ] || flock --nonblock /run/kubeadm-ha-locks/step true || echo 'the lock of the steps is held'",
             { check: false },
         );

@@ -23,7 +23,11 @@ if [ -n "${TRACE_CHANNEL:-}" ]; then
   return 0
 fi
 
-case $0 in /usr/local/lib/kubeadm-ha/step | /usr/local/lib/kubeadm-ha/steps/*) ;; *) return 0 ;; esac
+case $0 in
+  /usr/local/lib/kubeadm-ha/step | /usr/local/lib/kubeadm-ha/steps/*) ;;
+  /run/tmp.*/step | /run/tmp.*/steps/*) ;; # steps that undo something bring their scripts along
+  *) return 0 ;;
+esac
 trace_folder=
 { read -r trace_folder </run/kubeadm-ha-faults/watched; } 2>/dev/null || return 0
 readonly trace_folder

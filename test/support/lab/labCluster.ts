@@ -9,7 +9,6 @@ import { Lab } from "../../../lab/lab";
 import { kubectlPath, pieceFolder } from "../../../toolchain/locate";
 import { projectFolder } from "../../../toolchain/projectState";
 import { Writer, type WriterReport } from "../clients/writer";
-import { leftByVersion010 } from "../engine/earlierState";
 import { TestStack } from "../engine/stack";
 
 /** Cluster on the hosts of a separate lab. It uses the dev stack's configuration with that lab's addresses and keys. */
@@ -173,7 +172,7 @@ export class LabCluster {
                 mkdir -p /var/log/kubeadm-ha && touch ${log}
                 size=$(wc -c <${log})
                 until tail -c +$((size + 1)) ${log} | grep -qF "${words}"; do sleep 0.02; done
-                pkill -KILL -f '^bash /usr/local/lib/kubeadm-ha/steps/${step}.sh'`,
+                pkill -KILL -f '^bash (/usr/local/lib/kubeadm-ha|/run/tmp[.][^/]+)/steps/${step}.sh'`,
         });
         const { status, output } = await this.stack.upWatched();
         assert.notEqual(status, 0, output);
@@ -243,17 +242,6 @@ export class LabCluster {
             return { status: status ?? 1, output: stdout + stderr };
         } finally {
             await kubeadm(`delete ${token.trim()}`);
-        }
-    }
-
-    /** Changes the state and the hosts as if version 0.1.0 had created them. */
-    async leaveAsVersion010(): Promise<void> {
-        this.stack.import(leftByVersion010(this.stack.export("--show-secrets")));
-        for (const host of this.hostsOn()) {
-            await this.lab.ssh(
-                host,
-                "cd /var/lib/kubeadm-ha && rm -rf cluster-id format holds serves-joined-masters; true",
-            );
         }
     }
 

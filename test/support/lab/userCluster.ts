@@ -155,7 +155,7 @@ export class UserCluster extends UpgradeCluster {
         return this.up({ ...this.hostsWith(entries), ...changes });
     }
 
-    /** Lifts the protection, as docs/deletion.md says, and runs `pulumi destroy`. */
+    /** Lifts the protection, as docs/deletion.md says, and runs `pulumi destroy --run-program`. */
     destroy(): void {
         if (this.settings.protect !== false) {
             this.up({ protect: false });

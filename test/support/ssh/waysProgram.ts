@@ -9,7 +9,7 @@ import { sshSecretsOf } from "../../../config/sshSecrets";
 
 /**
  * Replaces index.ts. Every master of the configuration is a way to reach a host, and gets harmless steps of every kind:
- * one that installs the scripts, one with secrets, and one that runs when the host leaves. See probe.sh.
+ * one that installs the scripts, one with secrets, and one that runs when it is deleted. See probe.sh.
  */
 const config = new pulumi.Config();
 const plan = planCluster(config.requireObject<ClusterConfig>("cluster"));
@@ -21,7 +21,7 @@ const on = ["master"] as const;
 const probes: Record<string, Step> = {
     probe: { on, create: "probe", update: "probe", deliversScripts: true },
     "probe-again": { on, create: "probe-again", update: "probe-again" },
-    "probe-last": { on, delete: "probe-last", hold: "none" },
+    "probe-last": { on, delete: "probe-last" },
 };
 Object.assign(steps, probes);
 
@@ -33,5 +33,5 @@ for (const { name } of plan.masters) {
     ];
     const dependsOn = host.register("probe" as StepName, { files }, {});
     host.register("probe-again" as StepName, { files: pulumi.secret(files) }, { dependsOn });
-    host.register("probe-last" as StepName, { deleteFiles: pulumi.secret(files) }, { dependsOn });
+    host.register("probe-last" as StepName, { files: pulumi.secret(files) }, { dependsOn });
 }
