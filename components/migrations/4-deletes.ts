@@ -123,15 +123,12 @@ export function withoutStoredDeletes({
         };
     });
     const recordOf = new Map(records.map(({ from, urn }) => [from, urn]));
-    const disarmed = resources.map((one) => {
-        const dependencies = [...(one.dependencies ?? []), ...(recordOf.has(one) ? [recordOf.get(one)] : [])];
-        const isGuard = one.urn.endsWith(`::${cluster}-deletion-guard`);
-        return {
-            ...(hasStoredDelete(one) ? withoutDelete(one) : one),
-            dependencies,
-            ...(isGuard && { resourceHooks }),
-        };
-    });
+    // The engine refuses any change to a provider, even an empty list.
+    const disarmed = resources.map((one) => ({
+        ...(hasStoredDelete(one) ? withoutDelete(one) : one),
+        ...(recordOf.has(one) && { dependencies: [...(one.dependencies ?? []), recordOf.get(one)] }),
+        ...(one.urn.endsWith(`::${cluster}-deletion-guard`) && { resourceHooks }),
+    }));
     const components = migratedState(resources).slice(resources.length);
     return { newState: [withPresentFormat(root), ...components, ...added, ...disarmed] };
 }
