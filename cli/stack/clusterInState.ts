@@ -16,7 +16,7 @@ import {
 import { revealed } from "../../components/pulumi/markedSecrets";
 import { nameInUrn } from "../../components/pulumi/nameInUrn";
 import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
-import { type Kind, kindOf, kinds } from "../../components/pulumi/resourceNames";
+import { attemptSuffix, type Kind, kindOf, kinds } from "../../components/pulumi/resourceNames";
 import type { Elevation } from "../../components/ssh/sudo";
 import { recordName } from "../../components/state/hostRecord";
 import { snapshots } from "../../config/schema/snapshots";
@@ -99,7 +99,9 @@ export function clustersInState(exported: string): ClusterInState[] {
     const childrenOf = (urn: string): Resource[] => children.get(urn) ?? [];
     const below = (urn: string): Resource[] => childrenOf(urn).flatMap((child) => [child, ...below(child.urn)]);
     const hasStep = (part: Resource, step: Kind) =>
-        childrenOf(part.urn).some(({ urn }) => kindOf(nameInUrn(urn), nameInUrn(part.urn), [step]));
+        childrenOf(part.urn).some(
+            ({ urn }) => !urn.endsWith(attemptSuffix) && kindOf(nameInUrn(urn), nameInUrn(part.urn), [step]),
+        );
     return resources
         .filter(({ type }) => type === clusterType)
         .map(({ urn, outputs }) => {

@@ -50,7 +50,9 @@ describe("a state with the resources of 'drift: true'", function () {
 
     it("loses them and nothing else in the first 'pulumi up', also without the setting 'runner'", () => {
         const plan = cluster.stack.planFile();
-        const lost = operationsOf(plan).filter(({ operation }) => !["create", "update"].includes(operation));
+        const lost = operationsOf(plan)
+            .filter(({ operation }) => !["create", "update"].includes(operation))
+            .filter(({ type, name }) => !name.endsWith("-hold") && !type.endsWith(":FormerRecord")); // as in any update
         assert.deepEqual(
             lost.map(({ operation, name }) => `${operation} ${name}`).sort(),
             Object.keys(addresses).map((name) => `delete drift-${name}-state`),
