@@ -185,7 +185,10 @@ describe("the next release of an add-on, with the engine and an API server", fun
 
     it("leaves a stack that is destroyed without its program, or a kubelet", () => {
         rmSync(join(stack.programFolder, "app.yaml"));
-        assert.match(stack.destroyOrThrow().output, /\d+ deleted/);
+        assert.match(
+            stack.pulumiOrThrow(["destroy", "--yes", "--skip-preview", "--non-interactive"]).output,
+            /\d+ deleted/,
+        );
     });
 
     function list(...addons: object[]): void {
