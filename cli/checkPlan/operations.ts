@@ -1,7 +1,6 @@
-import { addonsType, clusterType } from "../../components/pulumi/clusterTypes";
 import { kindOf } from "../../components/pulumi/resourceNames";
 import { isKept } from "./nodeFate";
-import { isStep, type Part } from "./part";
+import { isStep, ofKinds, type Part } from "./part";
 import type { PlannedResource } from "./plan";
 
 /** The two halves of a replacement. The engine lists the replacement itself, too. */
@@ -44,13 +43,12 @@ export function resourcesOnce({ component, resources }: Part): PlannedResource[]
 /** Names what a part loses: "deletes Server w1, w2". A host's own line says what happens to it, its steps and its records. */
 export function losses(part: Part): string[] {
     const groups = new Map<string, string[]>();
-    const isOfHost = ({ types, name }: PlannedResource): boolean =>
-        types.includes(clusterType) && /-(record|undo)$/.test(name) && !types.includes(addonsType);
+    const records = ofKinds(part, ["record"]);
     for (const resource of resourcesOnce(part)) {
         if (
             !isKept(resource) &&
             !isStep(resource) &&
-            !isOfHost(resource) &&
+            !records.includes(resource) &&
             !(part.node && resource === part.component)
         ) {
             const group = `${lossOf(resource)} ${resource.types.at(-1)?.split(":").pop()}`;

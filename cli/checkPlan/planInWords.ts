@@ -79,10 +79,9 @@ function lineOf(part: Part, parts: Part[], plan: Plan): string {
 function withoutLoginUpdates(part: Part, parts: Part[], plan: Plan): Part[] {
     const { rotation, renewal, encryption, etcdMembers } = changesElsewhere(part.node ?? "", parts, plan);
     const getKeys = rotation || renewal || encryption ? ofKinds(part, ["node", "maintain-etcd"]) : [];
-    const hasLogin = (one: Part["resources"][number]): boolean =>
-        isStep(one) || ofKinds(part, ["record"]).includes(one);
+    const withLogin = [...part.resources.filter(isStep), ...ofKinds(part, ["record"])];
     const resources = part.resources.filter(
-        (one) => one.operation !== "update" || !hasLogin(one) || one.hasNewInput || getKeys.includes(one),
+        (one) => one.operation !== "update" || !withLogin.includes(one) || one.hasNewInput || getKeys.includes(one),
     );
     return resources.length > 0 || part.component || etcdMembers ? [{ ...part, resources }] : [];
 }

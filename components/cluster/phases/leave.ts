@@ -118,9 +118,10 @@ class Departures {
     private async isLost({ host, lost }: HostRecord): Promise<boolean> {
         const { plan, checked } = this.run;
         const former = (await checked).previous.records.get(recordName({ host }));
-        return listedNames(plan).has(host)
-            ? lost === true || [...plan.lost, ...plan.lostLoadBalancers].some(({ name }) => name === host)
-            : lost === true || former?.lost === true;
+        const isHostLost = listedNames(plan).has(host)
+            ? [...plan.lost, ...plan.lostLoadBalancers].some(({ name }) => name === host)
+            : former?.lost === true;
+        return lost === true || isHostLost;
     }
 
     private scriptsFor({ host, role, step, args = [] }: HostRecord, intent: Intent): string[] {
