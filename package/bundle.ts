@@ -42,8 +42,9 @@ export async function bundle(
         metafile: true,
         logLevel: "error",
         // Optional parts of ssh2 that are compiled for one system.
-        external: ["cpu-features"],
-        loader: { ".node": "empty" },
+        external: ["cpu-features", "*.node"],
+        // The bundle names its modules by their paths, which must not depend on where the packages really are.
+        preserveSymlinks: true,
         plugins: [ownFolders(relative(dirname(output), ".") || "."), withoutTypeScript],
     });
     const folders = Object.keys(metafile.inputs).flatMap(

@@ -1,16 +1,15 @@
 import { execFileSync } from "node:child_process";
-import { rmSync } from "node:fs";
+import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { projectFolder } from "../toolchain/projectState";
 import { runMain } from "../toolchain/runMain";
-import { bundle, copy, data } from "./bundle";
+import { bundle, copy, data, licensesOf } from "./bundle";
 
-/** Programs of the npm package. */
+/** Programs of the npm package that share its dependencies with the user's program. */
 const programs: Record<string, string> = {
     "components/index.ts": "components/index.js",
     "components/signCertificate.ts": "components/signCertificate.js",
     "index.ts": "program/index.js",
-    "cli/main.ts": "cli/main.js",
     "package/plugin.ts": "package/plugin.js",
 };
 
@@ -26,6 +25,9 @@ async function main(): Promise<void> {
     for (const [entry, output] of Object.entries(programs)) {
         await bundle(entry, folder, output, "external");
     }
+    // Finding and reading the 600 files of its dependencies would double the time that a command needs to start.
+    const packages = await bundle("cli/main.ts", folder, "cli/main.js", "bundle");
+    writeFileSync(join(folder, "cli", "THIRD-PARTY-LICENSES"), licensesOf(packages));
     const types = ["--project", "package/types.tsconfig.json", "--noCheck"];
     execFileSync("tsc", types, { cwd: projectFolder, stdio: ["ignore", 2, 2] });
     copy([...data, "examples/ci", "package/pulumi-resource-kubeadm-ha", "toolchain/kubernetes/releases"], folder);
