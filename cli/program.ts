@@ -1,7 +1,8 @@
 import { Command, InvalidArgumentError, Option } from "commander";
 import { commandLine } from "../config/commandLine";
 import { version } from "../package.json";
-import type { Backends, Stack, StackOptions } from "./stack/stack";
+import { type Backends, openStack, type StackOptions } from "./stack/openStack";
+import type { Stack } from "./stack/stack";
 
 /** What a clone does differently from the npm package. */
 export interface Launcher {
@@ -39,8 +40,7 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
             .option("-s, --stack <name>", "default: the selected stack")
             .option("--cwd <folder>", "folder of the Pulumi program", folder)
             .action(async function (this: Command) {
-                const { Stack } = require("./stack/stack") as typeof import("./stack/stack");
-                const stack = await Stack.open(this.opts<StackOptions>(), backends);
+                const stack = await openStack(this.opts<StackOptions>(), backends);
                 process.exitCode = await load().run(stack, this.opts() as never, this.args);
             });
 
@@ -152,9 +152,8 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
         .option("--cwd <folder>", "folder of the project", folder)
         .option("-y, --yes", "approves the fingerprints without asking")
         .action(async (options) => {
-            const { Stack } = require("./stack/stack") as typeof import("./stack/stack");
             const check = async (environment: NodeJS.ProcessEnv): Promise<number> => {
-                const stack = await Stack.open({ stack: options.stack, cwd: "." }, async () => [environment]);
+                const stack = await openStack({ stack: options.stack, cwd: "." }, async () => [environment]);
                 return require("./check/main").run(stack, {}, []);
             };
             process.exitCode = await require("./init/main").run(options, backends, check);

@@ -4,7 +4,7 @@ import { commandLine } from "../../config/commandLine";
 import { fullPath } from "../../config/files/readText";
 import { ConfigError } from "../../config/validation/configError";
 import { NoTerminal } from "../confirm";
-import type { Backends } from "../stack/stack";
+import type { Backends } from "../stack/openStack";
 import { Backend } from "./backend";
 import { ciSetUp } from "./ci";
 import { type Files, Project, writeAll } from "./project";

@@ -1,4 +1,8 @@
-import { type SpawnSyncReturns, spawnSync } from "node:child_process";
+import { execFile, type SpawnSyncReturns, spawnSync } from "node:child_process";
+
+type Ended = Pick<SpawnSyncReturns<string>, "status" | "stdout" | "stderr">;
+
+const output = { encoding: "utf8", maxBuffer: 2 ** 28 } as const;
 
 /**
  * Runs the Pulumi CLI and returns its output. `folder`: folder of the Pulumi program; default: the current one.
@@ -9,18 +13,29 @@ export function pulumiSync(
     env: NodeJS.ProcessEnv,
     { folder, input = "" }: { folder?: string; input?: string } = {},
 ): SpawnSyncReturns<string> {
-    const result = spawnSync("pulumi", args, { cwd: folder, env, input, encoding: "utf8", maxBuffer: 2 ** 28 });
-    if ((result.error as NodeJS.ErrnoException | undefined)?.code === "ENOENT") {
-        throw new Error(
-            "There is no Pulumi CLI on the PATH. Install it (pulumi.com/docs/install), then run this again.",
-        );
-    }
+    const result = spawnSync("pulumi", args, { cwd: folder, env, input, ...output });
     if (result.error && !result.pid) {
-        throw new Error(
-            `The Pulumi CLI could not be started (${result.error.message}). Check that 'pulumi version' works.`,
-        );
+        throw notStarted(result.error);
     }
     return result;
+}
+
+/** Like `pulumiSync`, while this process goes on. */
+export function pulumiAsync(args: string[], env: NodeJS.ProcessEnv): Promise<Ended> {
+    return new Promise<Ended>((resolve, reject) => {
+        const child = execFile("pulumi", args, { env, ...output }, (error, stdout, stderr) =>
+            child.pid ? resolve({ status: child.exitCode, stdout, stderr }) : reject(error),
+        );
+        child.stdin?.end();
+    }).catch((error) => Promise.reject(notStarted(error)));
+}
+
+function notStarted({ code, message }: NodeJS.ErrnoException): Error {
+    return new Error(
+        code === "ENOENT"
+            ? "There is no Pulumi CLI on the PATH. Install it (pulumi.com/docs/install), then run this again."
+            : `The Pulumi CLI could not be started (${message}). Check that 'pulumi version' works.`,
+    );
 }
 
 /**
@@ -29,7 +44,11 @@ export function pulumiSync(
  */
 export function pulumiOutput(args: string[], env: NodeJS.ProcessEnv, input?: string): string {
     const words = [...args, "--non-interactive"];
-    const { status, stdout, stderr } = pulumiSync(words, env, { input });
+    return outputOf(words, pulumiSync(words, env, { input }));
+}
+
+/** @throws Error with the message of the CLI if it has failed with these arguments */
+export function outputOf(words: string[], { status, stdout, stderr }: Ended): string {
     if (status !== 0) {
         throw new Error(
             `pulumi ${words.join(" ")} ended with status ${status}:\n${stderr.trim()}\nFix this, then run the same command again.`,

@@ -8,59 +8,19 @@ import { addConfiguredLogins } from "./configuredLogins";
 import { clearInterruptedRun } from "./interruptedRun";
 import { pulumiOutput, pulumiSync } from "./pulumiSync";
 
-export interface StackOptions {
-    /** Default: the selected one. */
-    stack?: string;
-    /** Folder of the Pulumi program. Paths in the configuration are relative to it. */
-    cwd: string;
-    /** Name of one cluster in the stack. Default: all. */
-    cluster?: string;
-}
-
-/** Returns the environments of the Pulumi CLI in which a stack may be. */
-export type Backends = (stack: string | undefined) => Promise<NodeJS.ProcessEnv[]>;
-
 /** A stack's configuration and state, read and written with the Pulumi CLI. */
 export class Stack {
     /**
      * @param name without organization and project
      * @param flags with which the CLI finds the stack
+     * @param config returns the JSON of `pulumi config`, or throws why there is none
      */
-    private constructor(
+    constructor(
         readonly name: string,
         private readonly flags: string[],
+        private readonly config: () => string,
         private readonly cluster?: string,
     ) {}
-
-    /**
-     * Sets this process's folder and environment to those of the stack.
-     * @throws Error with the message of the CLI if there is no such stack, or if two backends have one
-     */
-    static async open(
-        { stack, cwd, cluster }: StackOptions,
-        backends: Backends = async () => [process.env],
-    ): Promise<Stack> {
-        process.chdir(cwd);
-        const flags = stack ? ["--stack", stack] : [];
-        const answers = (await backends(stack)).map((environment) => ({
-            environment,
-            ...pulumiSync(["stack", "--show-name", "--non-interactive", ...flags], environment),
-        }));
-        const found = answers.filter(({ status }) => status === 0);
-        const [name, other] = found.map(({ stdout }) => stdout.trim());
-        if (name === undefined) {
-            throw new Error([...new Set(answers.map(({ stderr }) => stderr.trim()))].join("\n"));
-        }
-        if (other !== undefined) {
-            throw new Error(
-                name === other
-                    ? `Your backend and that of the lab both have a stack ${name}. Set PULUMI_BACKEND_URL to the backend that you mean.`
-                    : `The stack ${name} is selected in your backend, and ${other} in that of the lab. Name one with --stack.`,
-            );
-        }
-        Object.assign(process.env, found[0].environment);
-        return new Stack(name, flags, cluster);
-    }
 
     /**
      * The configuration with secrets in plain text, by full names: "kubeadm-ha:cluster". From now on, the console hides
@@ -76,7 +36,7 @@ export class Stack {
 
     private readSettings(): Record<string, string> {
         const config: Record<string, { value: string; objectValue?: unknown; secret?: boolean }> = JSON.parse(
-            this.pulumi(["config", "--json", "--show-secrets"]),
+            this.config(),
         );
         const { value, secret, objectValue = parsed(value) } = config[clusterKey] ?? {};
         rememberSecrets(
