@@ -267,11 +267,14 @@ tell_cluster() {
   fi
 }
 
-fact membership "$(membership)"
+membership=$(membership)
+fact membership "$membership"
 disks=$(check_disks)
 grep . <<<"$disks" | sed 's/^/trouble\t/'
 if reasons=$(reboot_reasons 2>>"$STEP_LOG"); then fact reboot "$reasons"; fi
-[ "$(membership)" = joined ] || exit 0
+[ "$membership" = joined ] || exit 0
+# The queries take longest, so they begin now. Their lines wait in the pipe, and stay the last of the report.
+if [ "$ROLE" = master ] && command -v curl >/dev/null; then exec 4< <(STEP_LOG=$here/cluster.log tell_cluster 3>&1); fi
 if [[ $ROLE == master || $ROLE == worker ]]; then fact kubelet-certificate "$(kubelet_certificate_state)"; fi
 tell_units
 if [ "$ROLE" != load-balancer ]; then
@@ -294,5 +297,5 @@ case $ROLE in
     if has_programs openssl; then tell_certificates; fi
     ;;
 esac
-if [ "$ROLE" = master ]; then tell_cluster; fi
+if [ "$ROLE" = master ]; then cat <&4; fi
 exit 0
