@@ -1,75 +1,122 @@
 import * as pulumi from "@pulumi/pulumi";
 import { unreachedFunction } from "../pulumi/pluginTypes";
-import { allSucceed } from "../pulumi/waiting";
+import { showPhase } from "../pulumi/status";
+import type { StepName } from "../pulumi/steps";
+import { someNames } from "./someNames";
 
-const secondsBetween = 5;
+/** The engine puts two rows in any order if they come within one frame. */
+const millisecondsPerLook = 200;
 
-/** Number of hosts of one role from which the line also tells how many are prepared: that is most of their time. */
-const many = 20;
+/** A new phase shows at once. New counts wait for 5 seconds, because each line stays in the table and in logs. */
+const looksPerCount = 25;
 
-/** Number of steps with unreached hosts that the line names. */
-const named = 5;
+const preparing = "prepare hosts";
+const others = "configure hosts";
 
-/** The steps that run on each host, in the order of their registration, by the word for the hosts' role: "masters". */
-export type Counted = Record<string, pulumi.Resource[][]>;
+/** The phases in the order of a run. Those in one list may run at the same time. */
+const order = [
+    [preparing],
+    ["update etcd hosts", "join etcd hosts"],
+    ["run kubeadm init", "adopt the cluster"],
+    ["remove lost hosts"],
+    ["update masters"],
+    ["join masters", "update workers", "join workers"],
+    ["drain nodes"],
+    ["apply add-ons"],
+    ["patch hosts"],
+    [others],
+] as const;
+
+export type Phase = (typeof order)[number][number];
+
+export function phaseOf(step: StepName, isWorker: boolean): Phase {
+    const nodes = isWorker ? "workers" : "masters";
+    const stepsIn: [Phase, ...StepName[]][] = [
+        [preparing, "host", "prepare", "install-load-balancer", "stage"],
+        ["update etcd hosts", "maintain-etcd"],
+        ["join etcd hosts", "join-etcd"],
+        ["remove lost hosts", "forget", "forget-etcd", "revoke"],
+        [`update ${nodes}`, "node", "containerd"],
+        [`join ${nodes}`, "join", "rejoin"],
+        ["drain nodes", "drain"],
+        ["patch hosts", "patch", "resume"],
+    ];
+    return stepsIn.find(([, ...steps]) => steps.includes(step))?.[0] ?? others;
+}
+
+/** A step, or another resource, for which the run waits. */
+export interface Work {
+    phase: Phase;
+    /** What the phase counts: usually a host. */
+    unit: string;
+    isWorker?: boolean;
+    isDone?: boolean;
+}
 
 /**
- * Reports on how many hosts all steps have ended, in one line beside the cluster: "masters 2 of 3, workers 0 of 8, 1 paused". The
- * line appears in a run that takes longer than some seconds.
- * @param name of the cluster, with which the names of its steps begin
+ * The phases that run now, with their counts: "join workers 2/8". The engine tells a program only when a step ends. So a phase
+ * counts as begun if one of its hosts is done, or if one is prepared and the earlier phases have ended.
+ */
+export function currentPhases(work: Work[]): Map<Phase, string> {
+    const units = (some: Work[], phase: Phase): Set<string> =>
+        new Set(some.filter((one) => one.phase === phase).map(({ unit }) => unit));
+    const open = work.filter(({ isDone }) => !isDone);
+    const unprepared = units(open, preparing);
+    // Only its own steps wait for the preparation of a worker.
+    const ready = open.filter(({ phase, unit, isWorker }) => (phase === preparing ? !isWorker : !unprepared.has(unit)));
+    const next: readonly Phase[] = order.find((phases) => phases.some((one) => units(ready, one).size > 0)) ?? [];
+    const current = new Map<Phase, string>();
+    for (const phase of order.flat()) {
+        const [all, left] = [units(work, phase).size, units(open, phase).size];
+        const isNext = phase === preparing || (next.includes(phase) && units(ready, phase).size > 0);
+        // The other steps are spread over the whole run.
+        if (left > 0 && (phase === others ? current.size === 0 : isNext || left < all)) {
+            current.set(phase, `${phase} ${all - left}/${all}`);
+        }
+    }
+    return current;
+}
+
+/**
+ * Shows the current phases, until the returned timer is cleared: "join workers 2/8, 1 paused, not reached: w3-join".
+ * @param work returns all that is known by now
  * @param unreached returns the names of steps whose hosts do not answer
  * @param paused number of paused workers
  */
 export function reportProgress(
     cluster: pulumi.Resource,
-    name: string,
-    counted: Counted,
-    unreached = askPlugin,
-    paused = 0,
-): void {
-    const roles = Object.entries(counted)
-        .filter(([, hosts]) => hosts.length > 0)
-        .map(([role, hosts]) => ({ role, hosts, begun: 0, ended: 0 }));
-    if (pulumi.runtime.isDryRun() || roles.length === 0) {
-        return;
-    }
-    const inWords = (silent: string[]): string => {
-        const counts = roles.map(({ role, hosts: { length }, begun, ended }) => {
-            const prepared = length >= many && begun > ended && begun < length ? ` (${begun} prepared)` : "";
-            return `${role} ${ended} of ${length}${prepared}`;
-        });
-        const more = silent.length > named ? ` and ${silent.length - named} more` : "";
-        const notReached = silent.length > 0 ? [`not reached: ${silent.slice(0, named).join(", ")}${more}`] : [];
-        return [...counts, ...(paused > 0 ? [`${paused} paused`] : []), ...notReached].join(", ");
-    };
-    let last = "";
-    const show = (silent: string[]): void => {
-        const now = inWords(silent.filter((step) => step.startsWith(`${name}-`)));
-        if (now !== last) {
-            pulumi.log.info(now, cluster, undefined, true);
-            last = now;
+    work: () => Work[],
+    unreached: () => Promise<string[]>,
+    paused: number,
+): NodeJS.Timeout {
+    const prefix = `${pulumi.resourceName(cluster)}-`;
+    let [looks, last, shown, silent] = [0, "", new Set<Phase>(), [] as string[]];
+    const look = (): void => {
+        const isTime = ++looks % looksPerCount === 0;
+        const current = currentPhases(work());
+        const phases = [...current.values()].join(", ");
+        const remarks = [paused > 0 && `${paused} paused`, silent.length > 0 && `not reached: ${someNames(silent)}`];
+        const now = `${phases}${remarks}`;
+        if (phases && now !== last && (isTime || !shown.isSupersetOf(current))) {
+            showPhase(
+                phases,
+                remarks.filter((one) => one !== false),
+                cluster,
+            );
+            [last, shown] = [now, shown.union(current)];
+        }
+        // The answer is there for the next look. At the end of a run, the plugin gives none.
+        if ((looks + 1) % looksPerCount === 0) {
+            const own = (step: string): string[] => (step.startsWith(prefix) ? [step.slice(prefix.length)] : []);
+            unreached().then(
+                (steps) => {
+                    silent = steps.flatMap(own);
+                },
+                () => {},
+            );
         }
     };
-    // At the end of a run, the plugin no longer answers.
-    const timer = setInterval(async () => show(await unreached().catch((): string[] => [])), secondsBetween * 1000);
-    timer.unref();
-    const hostsEnded = roles.flatMap((one) =>
-        one.hosts.map(async (steps) => {
-            const [first, all] = [allSucceed(steps.slice(0, 1)), allSucceed(steps)];
-            if (await first) {
-                one.begun++;
-            }
-            if (await all) {
-                one.ended++;
-            }
-        }),
-    );
-    void Promise.allSettled(hostsEnded).then(() => {
-        clearInterval(timer);
-        if (last && roles.every(({ hosts, ended }) => ended === hosts.length)) {
-            show([]);
-        }
-    });
+    return setInterval(look, millisecondsPerLook).unref();
 }
 
 export async function askPlugin(): Promise<string[]> {

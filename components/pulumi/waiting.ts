@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import * as pulumi from "@pulumi/pulumi";
 import { resolved } from "./resolved";
+import { showStatus } from "./status";
 
 /** For `dependsOn`: the same resources, but only after the program has done this work. */
 export function afterWork<R>(work: Promise<unknown> | undefined, resources: R[] = []): R[] | Promise<R[]> {
@@ -33,7 +34,7 @@ export async function waitFor(
         }
         const progress = `waits for ${missing.slice(0, 3).join("; ")}${missing.length > 3 ? ` and ${missing.length - 3} more` : ""}`;
         if (progress !== shown) {
-            pulumi.log.info(progress, resource, undefined, true);
+            showStatus(progress, resource);
         }
         shown = progress;
         await sleep(pause);

@@ -1,28 +1,51 @@
-import type * as pulumi from "@pulumi/pulumi";
+import * as pulumi from "@pulumi/pulumi";
 import { pausedWorkers } from "../../../config/pools";
-import { reportProgress } from "../progress";
+import { showPhase } from "../../pulumi/status";
+import { allSucceed } from "../../pulumi/waiting";
+import { leavingHosts } from "../previousCluster";
+import { phaseOf, reportProgress, type Work } from "../progress";
 import type { Run } from "../run";
+import { someNames } from "../someNames";
 import type { Changes } from "./changes";
 
-/** Shows the progress of the hosts on which steps run. */
-export async function showProgress({ inputs, plan, work, cluster }: Run, { recorded }: Changes): Promise<void> {
+/** Shows the phases of a run that changes hosts. */
+export async function showProgress(run: Run, { recorded }: Changes): Promise<void> {
+    const { inputs, plan, cluster } = run;
     // The cluster's outputs report a failure.
     const { hosts = [] } = (await recorded.catch(() => undefined)) ?? {};
-    // A master does not wait for the steps that it runs for the whole cluster, or for another host.
-    const stepsOf = new Map(
-        hosts.map(({ name, steps }) => [name, steps.filter((step) => step.name.startsWith(`${name}-`))]),
-    );
-    const due = (all: { name: string }[]): pulumi.Resource[][] =>
-        all
-            .map(({ name }) => (stepsOf.get(name) ?? []).map(({ resource }) => resource))
-            .filter(({ length }) => length > 0);
-    const counted = {
-        "load balancers": due(plan.loadBalancers),
-        "etcd hosts": due(plan.etcdHosts),
-        masters: due(plan.masters),
-        workers: due(plan.workers),
+    if (hosts.length === 0 || !run.work.mayConnect) {
+        return;
+    }
+    const { previous } = await run.checked;
+    const work = new Map<pulumi.Resource, Work>();
+    const follow = async (resource: pulumi.Resource, one: Work): Promise<void> => {
+        work.set(resource, one);
+        one.isDone = await allSucceed([resource]);
     };
-    if (work.mayConnect) {
-        reportProgress(cluster, inputs.name, counted, inputs.runner.unreached, pausedWorkers(plan).length);
+    const workers = new Set(plan.workers.map(({ name }) => name));
+    for (const { step, host, name, resource } of hosts.flatMap(({ steps }) => steps)) {
+        const isWorker = workers.has(host);
+        const phase = phaseOf(step, isWorker);
+        // One master removes all lost hosts.
+        void follow(resource, { phase, unit: phase === "remove lost hosts" ? name : host, isWorker });
+    }
+    // These are not among the due steps, and the objects of manifests are registered late.
+    const withOthers = (): Work[] => {
+        for (const resource of run.resourcesSoFar().filter((one) => !work.has(one))) {
+            const unit = pulumi.resourceName(resource);
+            if (unit === `${inputs.name}-first-master-found` && !previous.isInitialized) {
+                void follow(resource, { phase: plan.adopted ? "adopt the cluster" : "run kubeadm init", unit });
+            } else if (/^kubernetes:(?!.*:NodePatch$)/.test(pulumi.resourceType(resource))) {
+                void follow(resource, { phase: "apply add-ons", unit });
+            }
+        }
+        return [...work.values()];
+    };
+    const timer = reportProgress(cluster, withOthers, inputs.runner.unreached, pausedWorkers(plan).length);
+    const hasSucceeded = await allSucceed(run.resourcesSoFar());
+    clearInterval(timer);
+    if (hasSucceeded) {
+        const leaving = leavingHosts(plan, previous).map(({ name }) => name);
+        showPhase(`check the cluster${leaving.length > 0 ? `, then remove ${someNames(leaving)}` : ""}`, [], cluster);
     }
 }

@@ -1,70 +1,146 @@
 import { strict as assert } from "node:assert";
 import { mock } from "node:test";
 import * as pulumi from "@pulumi/pulumi";
-import { reportProgress } from "../../../components/cluster/progress";
+import type { LogRequest } from "@pulumi/pulumi/proto/engine_pb";
+import { currentPhases, phaseOf, reportProgress, type Work } from "../../../components/cluster/progress";
+import { showPhase, showStatus } from "../../../components/pulumi/status";
+import type { StepName } from "../../../components/pulumi/steps";
+import { parseUrn } from "../../../components/pulumi/urn";
+
+function useMocks(isPreview: boolean): Promise<void> {
+    const mocks = { newResource: () => ({ id: "id", state: {} }), call: () => ({}) };
+    return pulumi.runtime.setMocks(mocks, "project", "stack", isPreview);
+}
 
 describe("progress of a run", () => {
-    const said: string[] = [];
-    let log: { mock: { restore(): void } };
-    before(() => {
+    let cluster: pulumi.Resource;
+    let logged: { message: string; urn: string }[];
+    const { env } = process;
+    beforeEach(async () => {
+        await useMocks(false);
+        cluster = { __name: "prod", urn: "the cluster's" } as unknown as pulumi.Resource;
+        logged = [];
+        process.env = { ...env, CI: "", TERM: "xterm" };
         mock.timers.enable({ apis: ["setInterval"] });
-        log = mock.method(pulumi.log, "info", async (words: string) => {
-            said.push(words);
+        const log = (request: LogRequest) => logged.push({ message: request.getMessage(), urn: request.getUrn() });
+        mock.method(require("@pulumi/pulumi/runtime/settings"), "getEngine", () => ({ log }));
+        mock.method(pulumi.log, "info", async (message: string, { urn }: pulumi.Resource) => {
+            logged.push({ message, urn: String(urn) });
         });
     });
-    after(() => {
-        log.mock.restore();
+    afterEach(async () => {
+        process.env = env;
+        mock.restoreAll();
         mock.timers.reset();
+        await useMocks(false);
     });
 
-    /** Steps on hosts, and a function that ends the next ones. */
-    function steps(count: number) {
-        const ends: ((id: string) => void)[] = [];
-        const resources = Array.from({ length: count }, () =>
-            Object.assign(Object.create(pulumi.CustomResource.prototype), {
-                __pulumiResource: true,
-                __pulumiCustomResource: true,
-                id: pulumi.output(new Promise<string>((resolve) => ends.push(resolve))),
-            }),
-        );
-        const end = async (number: number) => {
-            for (const resolve of ends.splice(0, number)) {
-                resolve("id");
-            }
-            await new Promise(setImmediate);
-        };
-        return { resources, end };
+    /** @param words "HOST STEP". The names of workers begin with w. */
+    function steps(...words: string[]): Work[] {
+        return words.map((one) => {
+            const [unit, step] = one.split(" ");
+            const isWorker = unit.startsWith("w");
+            return { phase: phaseOf(step as StepName, isWorker), unit, isWorker };
+        });
     }
 
-    it("is reported every 5 seconds if it has changed, at any size", async () => {
-        const [masters, prepared, joined] = [steps(3), steps(20), steps(20)];
-        const silent: string[] = [];
-        const counted = {
-            "etcd hosts": [],
-            masters: masters.resources.map((step) => [step]),
-            workers: prepared.resources.map((step, index) => [step, joined.resources[index]]),
-        };
-        reportProgress({} as pulumi.Resource, "prod", counted, async () => silent, 1);
-        const pass5Seconds = async () => {
-            mock.timers.tick(5000);
+    /** The line at the beginning, and after each step, if they end in their order. */
+    function linesOf(work: Work[]): string[] {
+        const line = (): string => [...currentPhases(work).values()].join(", ");
+        return [line(), ...work.map((one) => Object.assign(one, { isDone: true }) && line())];
+    }
+
+    async function pass(seconds: number): Promise<void> {
+        for (let tenths = 0; tenths < seconds * 10; tenths++) {
+            mock.timers.tick(100);
             await new Promise(setImmediate);
-        };
-        await masters.end(2);
-        await prepared.end(12);
-        silent.push("other-w1", ...[3, 4, 5, 6, 7, 8, 9].map((number) => `prod-w${number}`));
-        await pass5Seconds();
-        await pass5Seconds();
-        await masters.end(1);
-        await prepared.end(8);
-        silent.splice(0);
-        await joined.end(3);
-        await pass5Seconds();
-        await joined.end(17);
-        await pass5Seconds();
-        assert.deepEqual(said, [
-            "masters 2 of 3, workers 0 of 20 (12 prepared), 1 paused, not reached: prod-w3, prod-w4, prod-w5, prod-w6, prod-w7 and 2 more",
-            "masters 3 of 3, workers 3 of 20, 1 paused",
-            "masters 3 of 3, workers 20 of 20, 1 paused",
+        }
+    }
+
+    it("names the phases of a creation, which overlap", () => {
+        const init: Work = { phase: "run kubeadm init", unit: "init" };
+        const later = steps("w1 host", "m1 join", "w2 host", "w1 join", "w2 join", "lb back-ends");
+        assert.deepEqual(linesOf([...steps("m1 host"), init, ...later]), [
+            "prepare hosts 0/3",
+            "prepare hosts 1/3, run kubeadm init 0/1",
+            "prepare hosts 1/3, join masters 0/1",
+            "prepare hosts 2/3, join masters 0/1, join workers 0/2",
+            "prepare hosts 2/3, join workers 0/2",
+            "join workers 0/2",
+            "join workers 1/2",
+            "configure hosts 0/1",
+            "",
         ]);
+    });
+
+    it("counts a host when all its steps of the phase have ended", () => {
+        assert.deepEqual(linesOf(steps("m1 host", "m1 stage", "m1 node", "w1 node", "m1 patch", "m1 resume")), [
+            "prepare hosts 0/1",
+            "prepare hosts 0/1",
+            "update masters 0/1",
+            "update workers 0/1",
+            "patch hosts 0/1",
+            "patch hosts 0/1",
+            "",
+        ]);
+    });
+
+    it("shows a new phase at once, and other changes every 5 seconds", async () => {
+        const work = steps("m1 node", "m2 node", "m3 node", "w1 node");
+        const silent = ["other-w1-node", "prod-w1-node"];
+        reportProgress(
+            cluster,
+            () => work,
+            async () => silent,
+            1,
+        );
+        await pass(1);
+        work[0].isDone = true;
+        await pass(1);
+        work[1].isDone = true;
+        await pass(14);
+        work[2].isDone = true;
+        await pass(1);
+        silent.splice(0);
+        await pass(5);
+        assert.deepEqual(
+            logged.map(({ message }) => message),
+            [
+                "update masters 0/3, 1 paused",
+                "update masters 2/3, 1 paused, not reached: w1-node",
+                "update workers 0/1, 1 paused, not reached: w1-node",
+                "update workers 0/1, 1 paused",
+            ],
+        );
+    });
+
+    it("gives each status a row of its own, with the phase, and with any characters", () => {
+        showPhase("join workers 2/8", ["1 paused"], cluster);
+        const wait = `waits for sshd at fd77::11: $HOME ${"x".repeat(80)}`;
+        showStatus(wait, cluster);
+        showStatus(wait, cluster);
+        const urns = logged.map(({ urn }) => urn);
+        assert.equal(new Set(urns).size, 3);
+        assert.deepEqual(
+            urns.slice(0, 2).map((urn) => [parseUrn(urn).type, parseUrn(urn).name]),
+            [
+                ["prod: join workers 2/8, 1 paused", ""],
+                ["prod: join workers 2/8, ", `waits for sshd at fd77::11: $HOME ${"x".repeat(9)}…`],
+            ],
+        );
+        assert.equal(logged[1].message, wait);
+    });
+
+    it("adds no row to a preview", async () => {
+        await useMocks(true);
+        logged.splice(0); // the SDK's own
+        showStatus("waits", cluster);
+        assert.deepEqual(logged, [{ message: "waits", urn: cluster.urn }]);
+    });
+
+    it("adds no row to the log of a CI system", () => {
+        process.env.CI = "true";
+        showPhase("join workers 2/8", ["1 paused"], cluster);
+        assert.deepEqual(logged, [{ message: "join workers 2/8, 1 paused", urn: cluster.urn }]);
     });
 });
