@@ -81,6 +81,7 @@ async function pulumiUp(): Promise<void> {
     if (process.stdin.isTTY && process.stdout.isTTY && process.env.TERM !== "dumb") {
         return npmRun("pulumi", args);
     }
+    process.env.TERM = "dumb"; // the program then adds no rows for a table (components/pulumi/status.ts)
     const log = join(stateFolder(), "start.log");
     console.log(`Pulumi's full output is in ${log}`);
     if ((await runLogged(tsx, ["toolchain/pulumi.ts", ...args], log, phaseFilter())) !== 0) {

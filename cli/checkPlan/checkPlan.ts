@@ -1,11 +1,10 @@
 import { externalEtcdType, foundingType, pkiType } from "../../components/pulumi/clusterTypes";
 import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
+import { kinds } from "../../components/pulumi/resourceNames";
 import { canCatchUp, compare, newest, type Upgrade, unsupported } from "../../config/upgradePolicy";
-import { isKept, nodeFate } from "./nodeFate";
-import type { Part } from "./part";
+import { isKept, ofKinds, type Part } from "./part";
 import type { PlannedResource } from "./plan";
-import { phaseOf, withoutWhatMayGo } from "./rotation";
-import { upgradeOf } from "./upgrade";
+import { signsTooEarly, withoutWhatMayGo } from "./rotation";
 
 export interface CheckOptions {
     /** Allows the plan to remove masters and etcd members. Default: false. */
@@ -54,6 +53,12 @@ function removals(parts: Part[], allowRemovingMasters: boolean): Finding[] {
     });
 }
 
+/** Undefined if the node keeps its Kubernetes version, or is new. */
+function upgradeOf(part: Part): Upgrade | undefined {
+    return ofKinds(part, ["node"]).find(({ upgrade }) => upgrade)?.upgrade;
+}
+
+/** The preview refuses most of these itself. But it compares only the masters, also those that go. */
 function unsupportedUpgrades(parts: Part[]): Finding[] {
     const reasons = parts.flatMap((part) => {
         const upgrade = upgradeOf(part);
@@ -73,7 +78,9 @@ function unsupportedUpgrades(parts: Part[]): Finding[] {
  * again (hosts/lib/control-plane/way-back.sh).
  */
 function goesBack({ from, to }: Upgrade, parts: Part[]): boolean {
-    const masters = parts.filter((part) => part.type === masterType && nodeFate(part) === "stays");
+    const stays = (part: Part): boolean =>
+        !isLost(part) && (!part.component || (isKept(part.component) && part.component.operation !== "create"));
+    const masters = parts.filter((part) => part.type === masterType && stays(part));
     return newest([from, to]) === from && masters.some((master) => upgradeOf(master) === undefined);
 }
 
@@ -83,15 +90,17 @@ function rollsBack({ from, to }: Upgrade, parts: Part[]): boolean {
     return compare(to, from) < 0 && versions.some((version) => compare(from, version) <= 0);
 }
 
+function isLost(part: Part): boolean {
+    return ofKinds(part, kinds.removal).some(({ operation }) => operation === "create");
+}
+
+/** A host that was lost in the last run has been removed already: only its state is deleted. */
 function removed(part: Part, role: string): Finding[] {
-    const removal = {
-        leaves: "leaves the cluster",
-        "is lost": "is marked lost: another host removes it from the cluster",
-        joins: undefined,
-        stays: undefined,
-        "was removed": undefined,
-    }[nodeFate(part)];
-    return removal === undefined ? [] : [{ words: `${role} ${part.node} ${removal}`, canBeAllowed: true }];
+    const leaves = part.component && !isKept(part.component) && !ofKinds(part, ["record"]).some((one) => one.wasLost);
+    const removal = isLost(part)
+        ? "is marked lost: another host removes it from the cluster"
+        : leaves && "leaves the cluster";
+    return removal ? [{ words: `${role} ${part.node} ${removal}`, canBeAllowed: true }] : [];
 }
 
 /** Whether the record of the initializing host is replaced. That is safe: hosts refuse a second initialization. */
@@ -111,7 +120,7 @@ function lossOrTooEarly(part: Part): Finding[] {
         return loss;
     }
     const words = "the PKI signs with CAs that no node trusts yet: first run pulumi up with pki.rotate: trust";
-    return phaseOf(part) === "signs with CAs that no node trusts yet" ? [{ words, canBeAllowed: false }] : [];
+    return signsTooEarly(part) ? [{ words, canBeAllowed: false }] : [];
 }
 
 function taken({ component, resources }: Part, what: string, consequence: string): Finding[] {

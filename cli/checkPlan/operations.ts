@@ -1,6 +1,5 @@
 import { kindOf } from "../../components/pulumi/resourceNames";
-import { isKept } from "./nodeFate";
-import { isStep, ofKinds, type Part } from "./part";
+import { isKept, isStep, ofKinds, type Part } from "./part";
 import type { PlannedResource } from "./plan";
 
 /** The two halves of a replacement. The engine lists the replacement itself, too. */
@@ -40,7 +39,7 @@ export function resourcesOnce({ component, resources }: Part): PlannedResource[]
         .map((one) => (one.operation === "delete-replaced" ? { ...one, operation: "delete" } : one));
 }
 
-/** Names what a part loses: "deletes Server w1, w2". A host's own line says what happens to it, its steps and its records. */
+/** Names what a part loses: "deletes Server w1, w2". The preview says what happens to a host, its steps and its records. */
 export function losses(part: Part): string[] {
     const groups = new Map<string, string[]>();
     const records = ofKinds(part, ["record"]);

@@ -1,4 +1,4 @@
-import { clusterType, externalEtcdType, loadBalancerType, pkiType } from "../../components/pulumi/clusterTypes";
+import { clusterType, externalEtcdType, loadBalancerType } from "../../components/pulumi/clusterTypes";
 import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
 import { stepTypes } from "../../components/pulumi/pluginTypes";
 import { type Kind, kindOf } from "../../components/pulumi/resourceNames";
@@ -57,9 +57,9 @@ export function isStep({ types }: PlannedResource): boolean {
     return types.includes(clusterType) && stepTypes.includes(types[types.length - 1]);
 }
 
-/** Whether this resource triggers the renewal of the masters' certificates (components/pki/renewalTrigger.ts). */
-export function isRenewalClock({ name, types }: PlannedResource): boolean {
-    return types.includes(pkiType) && name.endsWith("-pki-renewal");
+/** Every other operation, known or unknown, counts as a removal. */
+export function isKept({ operation }: PlannedResource): boolean {
+    return ["same", "create", "update", "read", "refresh", "import"].includes(operation);
 }
 
 function isHostType(type?: string): boolean {

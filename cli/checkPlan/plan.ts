@@ -1,31 +1,35 @@
 import { basename } from "node:path";
 import { z } from "zod";
 import { isRecord } from "../../components/cluster/storedRecords";
-import { maintainedVersion, needsCheckpoints } from "../../components/hostFiles/maintainCommand";
+import { maintainedVersion } from "../../components/hostFiles/maintainCommand";
 import { migrated } from "../../components/migrations/resources";
-import { clusterType, foundingType } from "../../components/pulumi/clusterTypes";
+import { clusterType } from "../../components/pulumi/clusterTypes";
 import { stashType, stepTypes } from "../../components/pulumi/pluginTypes";
 import { attemptSuffix, probePrefix } from "../../components/pulumi/resourceNames";
-import { storedArguments } from "../../components/pulumi/steps";
 import { parseUrn, type Urn } from "../../components/pulumi/urn";
+import type { Upgrade } from "../../config/upgradePolicy";
 
 const stepFiles = z.record(z.string(), z.unknown()).optional().catch(undefined);
-const attemptRecord = z.object({ files: stepFiles, number: z.unknown().optional(), lost: z.unknown().optional() });
+const hostRecord = z
+    .object({
+        host: z.unknown(),
+        lost: z.unknown(),
+        steps: z.record(z.string(), z.object({ files: stepFiles })).catch({}),
+    })
+    .partial();
 
 /**
- * The fields that are read from a resource's state. Of its inputs and outputs, only a step's command, its files, their
- * digest and the name in a record are read, which have no secrets: a value that is never read cannot be printed.
+ * The fields that are read from a resource's state. Of its inputs and outputs, only a step's command, its files and the
+ * names in a record are read, which have no secrets: a value that is never read cannot be printed.
  */
 const state = z.object({
     parent: z.string().optional(),
-    dependencies: z.array(z.string()).default([]),
     retainOnDelete: z.boolean().optional(),
     inputs: z
         .object({
             update: z.unknown(),
             files: stepFiles,
-            digest: z.unknown(),
-            input: z.union([z.string(), attemptRecord]).optional().catch(undefined),
+            input: z.union([z.string(), hostRecord]).optional().catch(undefined),
             missingLogin: z.unknown(),
         })
         .partial()
@@ -85,25 +89,15 @@ export interface PlannedResource {
     name: string;
     /** Name of its parent component. */
     parent?: string;
-    /** URNs of the resources that it depended on in the last run. */
-    formerDependencies: string[];
     /** Names of the inputs that change, and of a step's files. */
     changed: string[];
-    /** Whether a step is known to get another command or stdin, and not only another connection. */
-    hasNewInput: boolean;
     /** Whether it is only removed from the state. */
     retained: boolean;
     /** Whether it is the record of a host that was lost in the last run. Nothing runs when that is deleted. */
     wasLost: boolean;
-    /** Old and new Kubernetes version of the node: "1.36.3". Only set for a node's resource. */
-    versions: { old?: string; new?: string };
-    /** Whether the node is drained for new settings of kubelet. */
-    needsCheckpoints: boolean;
-    /** Old and new ports of `forward`. Only a load balancer's step `back-ends` has any. */
-    ports: { old: string[]; new: string[] };
-    /** The host that initializes the cluster. Only set for its record (components/nodes/initHost.ts). */
-    initHost?: string;
-    /** The versions that the cluster may leave by a rollback. Only set for their record (components/cluster/phases/rollback.ts). */
+    /** Only set for the step that gives a node another Kubernetes version. */
+    upgrade?: Upgrade;
+    /** The versions that the cluster may leave by a rollback. Only set for their record (components/cluster/phases/recordRollbacks.ts). */
     rollbacks?: string[];
 }
 
@@ -123,44 +117,34 @@ export function readPlan(text: string): Plan {
     if (steps.length === 0) {
         throw new Error("The plan is incomplete: it has no step, not even the stack.");
     }
-    const attempts = new Map(
-        steps.filter(({ urn }) => isBookkeeping(urn)).map((one) => [partsOfUrn(one.urn).name, one]),
+    const [formerFiles, files] = (["oldState", "newState"] as const).map(
+        (side) => new Map(steps.flatMap((step) => filesInRecord(step.urn, step[side]))),
     );
     const lackingLogin = steps.filter(({ urn, newState }) => isCluster(urn) && newState?.inputs.missingLogin);
     // With --refresh, the plan begins with one such step for each resource.
     const resources = steps
         .map((step) => migrated({ ...step, parent: (step.newState ?? step.oldState)?.parent }))
         .filter(({ op, urn }) => op !== "refresh" && !isBookkeeping(urn))
-        .filter(({ op, urn }) => !isRecord(urn) || (urn.endsWith("-record") && op !== "create"))
+        .filter(({ op, urn }) => !isRecord(urn) || (urn.endsWith("-record") && op !== "create" && op !== "update"))
         .filter(({ op, urn }) => op !== "update" || !lackingLogin.some((cluster) => cluster.urn === urn))
         .map(({ op, urn, parent, oldState, newState, diffReasons }) => {
             const { types, name } = partsOfUrn(urn);
-            // The files of a Command are in the record of its attempt.
-            const attempt = attempts.get(name + attemptSuffix);
             const changes = changesOf(
-                oldState && { ...oldState.inputs, ...recordIn(attempt?.oldState) },
-                newState && { ...newState.inputs, ...recordIn(attempt?.newState) },
+                oldState && { files: formerFiles.get(name), ...oldState.inputs },
+                newState && { files: files.get(name), ...newState.inputs },
             );
-            const input = newState?.inputs.input;
+            const [from, to] = [oldState, newState].map((one) => maintainedVersion(String(one?.inputs.update)));
             return {
                 operation: op,
                 types,
                 name,
                 parent: parent === undefined ? undefined : partsOfUrn(parent).name,
-                formerDependencies: oldState?.dependencies ?? [],
                 changed: stepTypes.includes(types[types.length - 1]) ? changes : (diffReasons ?? changes),
-                hasNewInput:
-                    changes.length > 0 ||
-                    typeof recordIn(attempt?.newState)?.number === "number" ||
-                    oldState?.inputs.digest !== newState?.inputs.digest,
                 retained: oldState?.retainOnDelete ?? false,
                 wasLost: recordIn(oldState)?.lost === true,
-                versions: { old: versionIn(oldState), new: versionIn(newState) },
-                needsCheckpoints: needsCheckpoints(String(oldState?.inputs.update), String(newState?.inputs.update)),
-                ports: { old: portsIn(oldState), new: portsIn(newState) },
-                initHost: types.includes(foundingType) && typeof input === "string" ? input : undefined,
+                upgrade: from && to && from !== to ? { from, to } : undefined,
                 ...(types.includes(stashType) &&
-                    name.endsWith("-rollbacks") && { rollbacks: String(input).split(" ") }),
+                    name.endsWith("-rollbacks") && { rollbacks: String(newState?.inputs.input).split(" ") }),
             };
         });
     const ofClusters = diagnostics.filter(({ urn }) => isCluster(urn));
@@ -185,9 +169,16 @@ function messageOf({ urn, message }: { urn?: string; message: string }): Message
     return { about: urn ? partsOfUrn(urn).name : undefined, text: printable(line.replace(/^warning: /, "")) };
 }
 
-function recordIn(state?: { inputs: Inputs }): z.output<typeof attemptRecord> | undefined {
+function recordIn(state?: { inputs: Inputs }): z.output<typeof hostRecord> | undefined {
     const input = state?.inputs.input;
     return typeof input === "string" ? undefined : input;
+}
+
+/** With `runner: command`, a host's record has the files of its steps. Returns them by the names of their resources. */
+function filesInRecord(urn: string, state?: { inputs: Inputs }): [string, Inputs["files"]][] {
+    const { host, steps = {} } = recordIn(state) ?? {};
+    const cluster = partsOfUrn(urn).name.slice(0, -`${host}-record`.length);
+    return Object.entries(steps).map(([step, { files }]) => [cluster + step, files]);
 }
 
 /** Whether this only records or orders steps, which the plan names anyway. */
@@ -213,14 +204,6 @@ function changesOf(old?: Inputs, next?: Inputs): string[] {
 /** The step with its arguments. What comes before it depends on the login. */
 function stepOf({ update }: Inputs): string | undefined {
     return String(update).split("/step ").at(-1);
-}
-
-function versionIn(state?: { inputs: Inputs }): string | undefined {
-    return maintainedVersion(String(state?.inputs.update));
-}
-
-function portsIn(state?: { inputs: Inputs }): string[] {
-    return storedArguments("back-ends", String(state?.inputs.update)).map(printable);
 }
 
 function partsOfUrn(urn: string): Urn {

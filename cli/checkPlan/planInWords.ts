@@ -1,15 +1,11 @@
+import { nothingChanges } from "../../components/cluster/plan/nothingChanges";
 import { someNames } from "../../components/cluster/someNames";
 import { clusterType, foundingType, loadBalancerType, pkiType } from "../../components/pulumi/clusterTypes";
 import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
 import { stashType } from "../../components/pulumi/pluginTypes";
-import { changesElsewhere } from "./changesElsewhere";
-import { hostChanges } from "./hostChanges";
-import { isKept } from "./nodeFate";
 import { losses, operations, resourcesOnce } from "./operations";
-import { stopsApi } from "./outage";
-import { isRenewalClock, isStep, ofKinds, type Part } from "./part";
+import { isStep, type Part } from "./part";
 import type { Plan } from "./plan";
-import { phaseOf } from "./rotation";
 
 const roles: Record<string, string> = {
     [masterType]: "master",
@@ -19,29 +15,35 @@ const roles: Record<string, string> = {
 };
 
 /**
- * Describes a plan in Markdown for a pull request: the preview's messages, then a line for each host and each other part.
- * These lines contain no values of the resources, except for Kubernetes versions.
+ * Describes a plan in Markdown for a pull request: the preview's messages, which say what happens to the hosts, then what only the
+ * engine knows. These lines contain no values of the resources.
  */
 export function planInWords(plan: Plan, parts: Part[], namesResources = false): string {
-    const { stack, counts, lacksLogin } = plan;
+    const { stack, counts, lacksLogin, clusters, notes } = plan;
     const hidesUpdates = lacksLogin && counts.update > 0;
-    const shown = hidesUpdates ? parts.flatMap((part) => withoutLoginUpdates(part, parts, plan)) : parts;
-    const list = shown
+    // The program knows nothing of --replace and --target. So the engine's plan has the last word.
+    const expectsNothing = clusters.every((name) =>
+        notes.some((one) => one.about === name && one.text === nothingChanges),
+    );
+    const changed = hidesUpdates ? parts.flatMap(withoutLoginUpdates) : parts;
+    const isNews = (part: Part): boolean =>
+        !part.node || expectsNothing || losses(part).length > 0 || countsOf(part).replace > 0;
+    const list = changed
+        .filter((part) => namesResources || isNews(part))
         .flatMap((part) => [
-            `- ${lineOf(part, parts, plan)}`,
+            `- ${titleOf(part)}: ${counted(countsOf(part)).join(", ")}`,
             ...[...(namesResources ? [operations(part)] : []), ...losses(part)].map((line) => `  - ${line}`),
-        ])
-        .join("\n");
+        ]);
+    const isUnchanged = changed.length === 0 && (expectsNothing || counted(counts).length === 0);
     const paragraphs = [
         `### Plan of ${stack}`,
         ...notesOf(plan),
         ...warningsOf(plan),
-        list || (hidesUpdates ? "Nothing changes, as far as this preview can see." : "Nothing changes."),
-        shown.some((part) => stopsApi(part, parts, plan)) &&
-            "A cluster with one master has no API while that restarts.",
+        list.join("\n"),
+        isUnchanged && (hidesUpdates ? "Nothing changes, as far as this preview can see." : "Nothing changes."),
         `Resources: ${[...counted(counts), `${counts.same ?? 0} unchanged`].join(", ")}`,
         hidesUpdates &&
-            "This preview lacked the login key or known_hosts. So it counts unchanged steps as updates, and a new login or SSH address does not show (docs/ci.md).",
+            "This preview lacked the login key or known_hosts. So it counts unchanged steps as updates, and a new login does not show (docs/ci.md).",
     ];
     return `${paragraphs.filter(Boolean).join("\n\n")}\n`;
 }
@@ -49,7 +51,7 @@ export function planInWords(plan: Plan, parts: Part[], namesResources = false): 
 function notesOf({ clusters, notes }: Plan): string[] {
     return clusters.flatMap((cluster) =>
         notes
-            .filter(({ about }) => about === cluster)
+            .filter(({ about, text }) => about === cluster && text !== nothingChanges)
             .map(({ text }) => (clusters.length > 1 ? `**${cluster}**: ${text}` : text)),
     );
 }
@@ -67,23 +69,12 @@ function warningsOf({ clusters, warnings }: Plan): string[] {
         .sort((one, other) => one.localeCompare(other, "en"));
 }
 
-function lineOf(part: Part, parts: Part[], plan: Plan): string {
-    if (!part.node) {
-        return `**${otherTitle(part.type)}**${otherChange(part)}: ${counted(countsOf(part)).join(", ")}`;
-    }
-    const changes = hostChanges(part, changesElsewhere(part.node, parts, plan));
-    return `**${part.node}** (${roles[part.type ?? ""]}) ${changes.join("; ")}`;
-}
-
-/** Leaves out the steps and records that may get only another connection, and a part that has no others. */
-function withoutLoginUpdates(part: Part, parts: Part[], plan: Plan): Part[] {
-    const { rotation, renewal, encryption, etcdMembers } = changesElsewhere(part.node ?? "", parts, plan);
-    const getKeys = rotation || renewal || encryption ? ofKinds(part, ["node", "maintain-etcd"]) : [];
-    const withLogin = [...part.resources.filter(isStep), ...ofKinds(part, ["record"])];
+/** Leaves out the steps that may get only another connection, and a part that has no others. */
+function withoutLoginUpdates(part: Part): Part[] {
     const resources = part.resources.filter(
-        (one) => one.operation !== "update" || !withLogin.includes(one) || one.hasNewInput || getKeys.includes(one),
+        (one) => one.operation !== "update" || !isStep(one) || one.changed.length > 0,
     );
-    return resources.length > 0 || part.component || etcdMembers ? [{ ...part, resources }] : [];
+    return resources.length > 0 || part.component ? [{ ...part, resources }] : [];
 }
 
 function countsOf(part: Part): Plan["counts"] {
@@ -100,23 +91,11 @@ function counted(counts: Plan["counts"]): string[] {
         .map((operation) => `${counts[operation]} to ${operation}`);
 }
 
-function otherChange(part: Part): string {
-    if (part.type === pkiType) {
-        return changeOfPki(part);
-    }
-    const hasOtherMembers = part.resources.some(
-        ({ name, changed }) => name.endsWith("-etcd-endpoints") && changed.length > 0,
-    );
-    return hasOtherMembers ? " has other members, so each master restarts its API server" : "";
+function titleOf({ node, type = "" }: Part): string {
+    return node ? `**${node}** (${roles[type]})` : `**${otherTitle(type)}**`;
 }
 
-function changeOfPki(part: Part): string {
-    const due = part.resources.some((one) => isRenewalClock(one) && !isKept(one));
-    const phase = part.component ? undefined : phaseOf(part);
-    return [phase && ` ${phase}`, due && ", the masters' certificates are due for renewal"].filter(Boolean).join("");
-}
-
-function otherTitle(type = ""): string {
+function otherTitle(type: string): string {
     const titles: Record<string, string> = {
         [clusterType]: "the cluster",
         [foundingType]: "cluster initialization",

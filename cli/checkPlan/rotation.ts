@@ -1,29 +1,17 @@
-import { isKept } from "./nodeFate";
-import { isRenewalClock, type Part } from "./part";
+import { isKept, type Part } from "./part";
 import type { PlannedResource } from "./plan";
 
 const selfSigned = "tls:index/selfSignedCert:SelfSignedCert";
 const request = "tls:index/certRequest:CertRequest";
 const signed = "tls:index/locallySignedCert:LocallySignedCert";
 
-/** A phase of a CA rotation (pki.rotate, pki.generation), as a plan shows it. */
-export type Phase =
-    "trusts new CAs" | "signs with different CAs" | "removes old CAs" | "signs with CAs that no node trusts yet";
+/** Whether a plan creates CAs and already signs with them: it skips the first phase of a CA rotation. */
+export function signsTooEarly(part: Part): boolean {
+    return signsAnew(part) && keptByAll(part).some((one) => isOf(one, selfSigned) && one.operation === "create");
+}
 
-/** Returns the phase of a CA rotation that a plan runs, or undefined. */
-export function phaseOf(part: Part): Phase | undefined {
-    const kept = keptByAll(part);
-    const made = kept.some((one) => isOf(one, selfSigned) && one.operation === "create");
-    const signedAnew = part.resources.some(
-        (one) => isOf(one, signed) && !isKept(one) && one.changed.includes("caCertPem"),
-    );
-    if (made) {
-        return signedAnew ? "signs with CAs that no node trusts yet" : "trusts new CAs";
-    }
-    if (signedAnew) {
-        return "signs with different CAs";
-    }
-    return isGeneration(kept) && kept.every(({ operation }) => operation === "delete") ? "removes old CAs" : undefined;
+function signsAnew({ resources }: Part): boolean {
+    return resources.some((one) => isOf(one, signed) && !isKept(one) && one.changed.includes("caCertPem"));
 }
 
 /**
@@ -43,22 +31,18 @@ function isGeneration(resources: PlannedResource[]): boolean {
  */
 export function withoutWhatMayGo(part: Part): Part {
     const componentStays = !part.component || isKept(part.component);
-    const drops = componentStays && phaseOf(part) === "removes old CAs";
-    return { ...part, resources: drops ? [] : keptByAll(part) };
+    const kept = keptByAll(part);
+    const drops = !signsAnew(part) && isGeneration(kept) && kept.every(({ operation }) => operation === "delete");
+    return { ...part, resources: componentStays && drops ? [] : kept };
 }
 
 /**
  * Returns the CAs and keys that the whole cluster depends on, without resources that can be created from them again.
  */
 function keptByAll({ resources }: Part): PlannedResource[] {
-    const isMadeAgain = (one: PlannedResource) =>
-        isRenewalClock(one) || isOf(one, request) || isOf(one, signed) || isKeyOfAdministrator(one);
-    return resources.filter((one) => !isMadeAgain(one) && !/-(spread-trust|source-read)$/.test(one.name));
-}
-
-/** Whether this is the key of the stack's kubeconfig. Each value of pki.administrator has its own key. */
-function isKeyOfAdministrator({ name }: PlannedResource): boolean {
-    return /-pki-admin(-\d+)?-key$/.test(name);
+    // Each value of pki.administrator has its own key.
+    const madeAgain = /-(pki-renewal|pki-admin(-\d+)?-key|spread-trust|source-read)$/;
+    return resources.filter((one) => !isOf(one, request) && !isOf(one, signed) && !madeAgain.test(one.name));
 }
 
 function isOf({ types }: PlannedResource, type: string): boolean {

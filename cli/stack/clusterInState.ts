@@ -1,22 +1,15 @@
 import type { types } from "@pulumi/command";
-import { type AppliedConfig, recordIn } from "../../components/cluster/clusterRecord";
-import { storedRecords } from "../../components/cluster/storedRecords";
-import { snapshotKeyName } from "../../components/etcd/snapshotStore";
+import type { AppliedConfig } from "../../components/cluster/clusterRecord";
+import type { PreviousCluster } from "../../components/cluster/previousCluster";
+import { clustersIn, previousCluster } from "../../components/cluster/previousCluster";
+import { snapshotKeyResource } from "../../components/etcd/snapshotStore";
 import { ageKey } from "../../components/hostFiles/ageKey";
+import type { Role } from "../../components/hostFiles/hostSettings";
 import type { MachineRecord } from "../../components/machines/machineRecord";
-import { migratedState } from "../../components/migrations/resources";
-import type { PauseRecord } from "../../components/nodes/pauseRecord";
-import {
-    adoptionType,
-    clusterType,
-    externalEtcdType,
-    foundingType,
-    loadBalancerType,
-} from "../../components/pulumi/clusterTypes";
 import { revealed } from "../../components/pulumi/markedSecrets";
-import { nameInUrn } from "../../components/pulumi/nameInUrn";
-import { etcdMemberType, masterType, workerType } from "../../components/pulumi/nodeTypes";
-import { attemptSuffix, type Kind, kindOf, kinds } from "../../components/pulumi/resourceNames";
+import { kinds, stepResource } from "../../components/pulumi/resourceNames";
+import type { StoredResource } from "../../components/pulumi/state";
+import type { HostStepName } from "../../components/pulumi/steps";
 import type { Elevation } from "../../components/ssh/sudo";
 import { recordName } from "../../components/state/hostRecord";
 import { snapshots } from "../../config/schema/snapshots";
@@ -77,15 +70,6 @@ export function hostsOf({ masters, workers, loadBalancers, etcdHosts }: ClusterI
     return [...masters, ...workers, ...loadBalancers, ...etcdHosts];
 }
 
-/** The fields that are read here of a resource in the JSON of `pulumi stack export`. */
-interface Resource {
-    urn: string;
-    type: string;
-    parent?: string;
-    inputs?: Record<string, unknown>;
-    outputs?: Record<string, unknown>;
-}
-
 /**
  * Reads the clusters from a stack's state. The state also has the connections of their hosts, so this works for any
  * program that uses the components, and for hosts that are no longer in the configuration.
@@ -93,75 +77,50 @@ interface Resource {
  * @throws RunError if a newer version has written it
  */
 export function clustersInState(exported: string): ClusterInState[] {
-    const { deployment } = JSON.parse(exported) as { deployment: { resources?: Resource[] } };
-    const resources: Resource[] = migratedState(deployment.resources ?? []);
-    const children = Map.groupBy(resources, ({ parent }) => parent);
-    const childrenOf = (urn: string): Resource[] => children.get(urn) ?? [];
-    const below = (urn: string): Resource[] => childrenOf(urn).flatMap((child) => [child, ...below(child.urn)]);
-    const hasStep = (part: Resource, step: Kind) =>
-        childrenOf(part.urn).some(
-            ({ urn }) => !urn.endsWith(attemptSuffix) && kindOf(nameInUrn(urn), nameInUrn(part.urn), [step]),
-        );
-    return resources
-        .filter(({ type }) => type === clusterType)
-        .map(({ urn, outputs }) => {
-            recordIn({ record: revealed(outputs?.record) }); // refuses the state of a later release
-            const cluster = nameInUrn(urn);
-            const parts = childrenOf(urn);
-            const id = parts
-                .filter(({ type }) => type === foundingType)
-                .flatMap((part) => childrenOf(part.urn))
-                .find((one) => nameInUrn(one.urn) === `${cluster}-id`)?.outputs?.result;
-            const withId = (host: HostInState): HostInState =>
-                id === undefined ? host : { ...host, clusterId: revealed(id) as string };
-            const records = storedRecords(cluster, below(urn));
-            // A host that its first step has refused has a record, too.
-            const hostsIn = (components: Resource[]): HostInState[] =>
-                components
-                    .filter((part) => kinds.first.some((step) => hasStep(part, step)))
-                    .flatMap(
-                        (part) =>
-                            records.get(recordName({ host: nameInUrn(part.urn).slice(cluster.length + 1) })) ?? [],
-                    )
-                    .flatMap(({ host, login }) => (login ? withId({ name: host, ...login }) : []))
-                    .sort(byName);
-            const masters = parts.filter((part) => part.type === masterType && hasStep(part, "join"));
-            const workers = parts.filter(({ type }) => type === workerType);
-            const loadBalancers = parts.filter(({ type }) => type === loadBalancerType);
-            const external = parts.find(({ type }) => type === externalEtcdType);
-            const members = external && childrenOf(external.urn).filter(({ type }) => type === etcdMemberType);
-            const ofMasters = hostsIn(masters);
-            const key = parts.find(({ urn }) => nameInUrn(urn) === snapshotKeyName(cluster))?.outputs?.base64;
-            const machines = recordsOf<MachineRecord>("machine", cluster, [...parts, ...(members ?? [])], resources);
-            const pauses = recordsOf<PauseRecord>("paused", cluster, parts, resources);
-            const hostKeys = machines.flatMap(([, record]) => Object.entries(record?.hostKeys ?? {}));
-            const newest = parts.find(({ type }) => type === foundingType)?.outputs?.newestConfig;
-            const labels = labelsOf(parts.flatMap((part) => childrenOf(part.urn)));
-            const bucket = bucketOf(cluster, outputs);
-            return {
-                ...(bucket && { bucket }),
-                ...(pauses.length > 0 && {
-                    lacks: Object.fromEntries(pauses.map(([name, record]) => [name, record?.lacks ?? []])),
-                }),
-                ...(labels.length > 0 && { labels: Object.fromEntries(labels) }),
-                ...(hostKeys.length > 0 && {
-                    hostKeys: Object.fromEntries(hostKeys),
-                    machines: Object.fromEntries(machines),
-                }),
-                ...(key !== undefined && {
-                    snapshotKey: ageKey(Buffer.from(revealed(key) as string, "base64")).identity,
-                }),
-                ...(outputs?.applied !== undefined && { applied: revealed(outputs.applied) as AppliedConfig }),
-                ...(Boolean(newest) && { newestConfig: revealed(newest) as AppliedConfig }),
-                ...(parts.some(({ type }) => type === adoptionType) && { adopted: true }),
-                ...(parts.some((part) => hasStep(part, "check-etcd")) && { hasExternalEtcd: true }),
-                name: cluster,
-                masters: ofMasters,
-                workers: hostsIn(workers),
-                loadBalancers: hostsIn(loadBalancers),
-                etcdHosts: members ? hostsIn(members) : ofMasters,
-            };
-        });
+    const { resources = [] } = (revealed(JSON.parse(exported)) as { deployment: { resources?: StoredResource[] } })
+        .deployment;
+    const state = Object.fromEntries(resources.filter((one) => !one.delete).map((one) => [one.urn, one]));
+    return clustersIn(state).map((name) => forCommands(previousCluster(state, name), state));
+}
+
+function forCommands(previous: PreviousCluster, state: Record<string, StoredResource>): ClusterInState {
+    const { name, id: clusterId, hosts, records, outputs, machines, paused, applied, newestConfig } = previous;
+    // A host whose removal has failed has only its record, and may have left.
+    const has = (host: string, steps: HostStepName[]): boolean =>
+        steps.some((step) => outputs.has(stepResource(host, step)));
+    const withRole = (role: Role): HostInState[] =>
+        [...hosts.values()]
+            .filter((host) => host.role === role && has(host.name, role === "master" ? kinds.joins : kinds.first))
+            .flatMap(({ name: host }) => {
+                const login = records.get(recordName({ host }))?.login;
+                return login ? { name: host, ...login, ...(clusterId && { clusterId }) } : [];
+            })
+            .sort(byName);
+    const masters = withRole("master");
+    const key = outputs.get(snapshotKeyResource)?.base64 as string | undefined;
+    const hostKeys = [...machines.values()].flatMap((record) => Object.entries(record?.hostKeys ?? {}));
+    const labels = labelsOf(previous.addons.map(({ urn }) => state[urn]));
+    const bucket = bucketOf(previous);
+    return {
+        name,
+        masters,
+        workers: withRole("worker"),
+        loadBalancers: withRole("load-balancer"),
+        etcdHosts: previous.hasEtcdHosts ? withRole("etcd") : masters,
+        ...(bucket && { bucket }),
+        ...(paused.size > 0 && {
+            lacks: Object.fromEntries([...paused].map(([worker, { lacks }]) => [worker, lacks])),
+        }),
+        ...(labels.length > 0 && { labels: Object.fromEntries(labels) }),
+        ...(hostKeys.length > 0 && { hostKeys: Object.fromEntries(hostKeys), machines: Object.fromEntries(machines) }),
+        ...(key && { snapshotKey: ageKey(Buffer.from(key, "base64")).identity }),
+        ...(applied && { applied }),
+        ...(newestConfig && { newestConfig }),
+        ...(previous.isAdopted && { adopted: true }),
+        ...([...hosts.keys()].some((host) => has(host, ["check-etcd"])) && {
+            hasExternalEtcd: true,
+        }),
+    };
 }
 
 /**
@@ -182,11 +141,9 @@ export function findHost(clusters: ClusterInState[], from: string, kind: "master
     return found[0];
 }
 
-function bucketOf(cluster: string, outputs: Resource["outputs"]): Bucket | undefined {
-    const applied = revealed(outputs?.applied) as AppliedConfig | undefined;
+function bucketOf({ name, applied, s3SecretAccessKey: secretAccessKey }: PreviousCluster): Bucket | undefined {
     const s3 = snapshots.shape.s3.safeParse(applied?.config?.snapshots?.s3).data;
-    const secretAccessKey = revealed(outputs?.s3SecretAccessKey) as string | undefined;
-    return s3 && { ...s3, prefix: s3.prefix ?? `${cluster}/`, secretAccessKey };
+    return s3 && { ...s3, prefix: s3.prefix ?? `${name}/`, secretAccessKey };
 }
 
 /** The order of resources in a state differs from run to run. */
@@ -194,28 +151,12 @@ function byName(one: HostInState, other: HostInState): number {
     return one.name.localeCompare(other.name, "en", { numeric: true });
 }
 
-/** The records of this kind that these hosts have. */
-function recordsOf<Kept>(
-    kind: Kind,
-    cluster: string,
-    hosts: Resource[],
-    resources: Resource[],
-): [host: string, record?: Kept][] {
-    const parents = new Set(hosts.map(({ urn }) => urn));
-    return resources
-        .filter(({ urn, parent = "" }) => parents.has(parent) && kindOf(nameInUrn(urn), nameInUrn(parent), [kind]))
-        .map(({ parent = "", outputs }) => [
-            nameInUrn(parent).slice(cluster.length + 1),
-            revealed(outputs?.input) as Kept | undefined,
-        ]);
-}
-
 /** Source of the output: pulumi-kubernetes, provider/pkg/provider/provider.go, checkpointObject */
-function labelsOf(resources: Resource[]): [node: string, patch: LabelPatch][] {
+function labelsOf(resources: StoredResource[]): [node: string, patch: LabelPatch][] {
     return resources
         .filter(({ type }) => type === "kubernetes:core/v1:NodePatch")
         .map(({ inputs, outputs }) => {
-            const metadata = revealed(inputs?.metadata) as { name: string };
-            return [metadata.name, { fieldManager: String(revealed(outputs?.__fieldManager)), metadata }];
+            const metadata = inputs?.metadata as { name: string };
+            return [metadata.name, { fieldManager: String(outputs?.__fieldManager), metadata }];
         });
 }

@@ -48,7 +48,9 @@ export interface AddonsArgs {
     /** Those of the charts in `addons`, by name. Default: they are read as well. */
     values?: Map<string, Tree>;
     /** What the state has. Default: nothing. */
-    checked?: Promise<{ previous: FormerCluster }>;
+    previous?: FormerCluster;
+    /** No add-on changes before this, and none if it rejects. */
+    checked?: Promise<unknown>;
     /** Tells what the cluster has. Default: nothing. */
     anyMaster?: AnyMaster;
     /** That of the cluster's run. Default: its own. */
@@ -65,7 +67,7 @@ export interface AddonsArgs {
     reconciled?: pulumi.Resource[];
     nodes: LabelledNode[];
     /** Workers whose labels stay as they are. Default: none. */
-    paused?: { config: { name: string }; joined: Promise<pulumi.Resource | undefined> }[];
+    paused?: { config: { name: string }; joined?: pulumi.Resource }[];
     /** By the name of the node. Default: none. */
     machines?: Map<string, Machine>;
 }
@@ -123,10 +125,7 @@ export class Addons extends pulumi.ComponentResource {
             return `${former?.outputs.clusterIdentifier ?? this.name}`;
         };
         this.ofUser ??= this.createProvider(`${this.name}-${name}`, {
-            clusterIdentifier: Promise.resolve(this.args.checked).then(
-                (checked) => identifierIn(checked?.previous.addons ?? []),
-                () => this.name, // the run fails anyway
-            ),
+            clusterIdentifier: identifierIn(this.args.previous?.addons ?? []),
         });
         return this.ofUser;
     }
@@ -172,12 +171,12 @@ export class Addons extends pulumi.ComponentResource {
     }
 
     private policyAgent(after: pulumi.Output<pulumi.Resource>[]): pulumi.Output<pulumi.Resource>[] {
-        const { plan, checked } = this.args;
+        const { plan, previous, checked } = this.args;
         if (!hasPolicyAgent(plan.network)) {
             return [];
         }
-        const selector = Promise.resolve(checked).then((state) =>
-            agentSelector(plan.network.policies, state?.previous, () => this.masterAfter(after), this),
+        const selector = Promise.resolve(checked).then(() =>
+            agentSelector(plan.network.policies, previous, () => this.masterAfter(after), this),
         );
         const objects = policyAgentObjects(pulumi.output(this.work.start(selector)));
         return [pulumi.output(this.manifest("policies", { objects }, after, {}))];
@@ -287,8 +286,8 @@ export class Addons extends pulumi.ComponentResource {
 
     /** Every add-on waits for this. @throws RunError if a chart that goes would take data with it */
     private inState(): Promise<AddonResource[]> {
-        this.previous ??= Promise.resolve(this.args.checked).then(async (checked) => {
-            const previous = checked?.previous.addons ?? [];
+        this.previous ??= Promise.resolve(this.args.checked).then(async () => {
+            const previous = this.args.previous?.addons ?? [];
             await this.work.start(this.checkUninstalls(previous));
             return previous;
         });
@@ -335,13 +334,12 @@ export class Addons extends pulumi.ComponentResource {
     }
 
     private async keepLabels(): Promise<pulumi.Resource[]> {
-        const kept = (this.args.paused ?? []).map(async ({ config: { name }, joined }) => {
-            const [previous, join] = await Promise.all([this.inState(), joined]);
-            return join && previous.some((one) => one.name === `${name}-labels`)
-                ? [this.patchNode(name, { name }, join, ["metadata"])]
-                : [];
-        });
-        return (await Promise.all(kept)).flat();
+        const previous = await this.inState();
+        return (this.args.paused ?? []).flatMap(({ config: { name }, joined }) =>
+            joined && previous.some((one) => one.name === `${name}-labels`)
+                ? this.patchNode(name, { name }, joined, ["metadata"])
+                : [],
+        );
     }
 
     /** Patches the labels and does not replace them, so that labels from others stay. */

@@ -15,10 +15,11 @@ import { refusingRevokedNodes } from "../hostFiles/revocation";
 import { StateMigration } from "../migrations/stateMigration";
 import { requireEtcdClientKey } from "../pki/etcdClient";
 import type { RecoveredValues } from "../pki/recovered";
+import type { ResourceOutputs } from "../pulumi/state";
 import { stateAtOnce } from "../pulumi/stateAtOnce";
 import { unknownText } from "../ssh/projectFiles";
 import { SshAccess } from "../ssh/sshAccess";
-import { pastOf, previousByName } from "./clusterPast";
+import { findPrevious, pastOf } from "./clusterPast";
 import type { AppliedConfig } from "./clusterRecord";
 import type { PreviousCluster } from "./previousCluster";
 import { Recovery } from "./recovery";
@@ -41,7 +42,7 @@ export interface KubeadmClusterArgs extends ClusterConfig, SshSecrets {
     unknown?: string[];
 }
 
-/** A cluster's arguments after their checks, with the files that they name. */
+/** A cluster's arguments after their checks, with the files that they name, and its state. */
 export interface ClusterInputs extends Pick<KubeadmClusterArgs, "unknown" | "etcdClientKey" | "s3SecretAccessKey"> {
     name: string;
     plan: ClusterPlan;
@@ -55,6 +56,9 @@ export interface ClusterInputs extends Pick<KubeadmClusterArgs, "unknown" | "etc
     /** Those of them that stand for its machine. */
     ownSources: Map<string, pulumi.Resource[]>;
     recovery?: Recovery;
+    /** Of the whole stack, as the last run has left it. */
+    state: ResourceOutputs;
+    previous: PreviousCluster;
     migration: StateMigration;
     /** That of the pod network, if it has one. */
     manifest?: NetworkManifest;
@@ -79,14 +83,15 @@ export function readInputs(name: string, args: KubeadmClusterArgs, opts?: pulumi
     const { sshPrivateKey, sshPrivateKeyPassword, sudoPassword, sudoPasswords, ...config } = rest;
     const recovery = recovered && new Recovery(name, recovered);
     const configured = planCluster(config, masterCount, name);
-    const previous = (): PreviousCluster => previousByName(stateAtOnce(), name, opts?.aliases);
-    const defaults = safeDefaults(config, () => pastOf(configured, previous(), stateAtOnce(), recovery));
+    const state = stateAtOnce();
+    const previous = findPrevious(state, name, configured, opts?.aliases);
+    const defaults = safeDefaults(config, () => pastOf(configured, previous, state, recovery));
     const planned = loggingRequests(authenticating(refusingRevokedNodes({ ...configured, ...defaults })));
     const plan = recovery?.withRouterId(planned) ?? planned;
     recovery?.refuseNewEtcdMembers(plan);
     requireEtcdClientKey(plan, etcdClientKey);
     requireSecretAccessKey(plan, s3SecretAccessKey);
-    const runner = chooseRunner(plan, () => previous().steps);
+    const runner = chooseRunner(plan, previous.steps);
     const secrets = { sshPrivateKey, sshPrivateKeyPassword, sudoPassword, sudoPasswords };
     const access = new SshAccess(plan, secrets, machines, runner.name);
     const applied: AppliedConfig = {
@@ -105,7 +110,9 @@ export function readInputs(name: string, args: KubeadmClusterArgs, opts?: pulumi
         ownSources: new Map(Object.entries({ ...machines, ...ownMachines })),
         unknown,
         recovery,
-        migration: new StateMigration(stateAtOnce()),
+        state,
+        previous: recovery?.complete(previous) ?? previous,
+        migration: new StateMigration(state),
         etcdClientKey,
         s3SecretAccessKey,
         manifest: networkManifest(plan, name),

@@ -1,38 +1,31 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { ClusterPlan } from "../../config/clusterPlan";
 import { newest } from "../../config/upgradePolicy";
-import type { ExternalEtcd } from "../etcd/externalEtcd";
 import { maintainedVersion } from "../hostFiles/maintainCommand";
-import type { ClusterContext } from "../nodes/clusterContext";
-import { certificatesEnd, type JoiningMaster } from "../nodes/joiningMaster";
-import type { Rollout } from "../nodes/rollout";
+import { certificatesEnd } from "../nodes/joiningMaster";
 import { certificateWarnings, type Ends, lastingCertificateWarnings } from "../pki/certificateWarnings";
 import { requireNoFailure } from "../pulumi/failedResources";
 import { secretIfAny } from "../pulumi/keepSecret";
 import type { ClusterRecord } from "./clusterRecord";
+import { changeTaints } from "./phases/changeTaints";
+import { createKeys } from "./phases/createKeys";
+import { joinMasters } from "./phases/joinMasters";
+import { prepareControlPlane } from "./phases/prepareControlPlane";
+import { updateMasters } from "./phases/updateMasters";
 import { leavingNodes } from "./previousCluster";
 import type { Run } from "./run";
 
-/** The masters, and their last steps. */
-export interface MasterSteps {
-    masters: JoiningMaster[];
-    joined: Rollout<JoiningMaster>;
-    updated: Rollout<JoiningMaster>;
-}
-
 /** Returns the earliest expiry of the certificates on each master and etcd member, and warns of those that expire soon. */
-export function watchCertificates(
-    { plan: { certificates, adopted }, pki }: ClusterContext,
-    { masters, joined, updated }: MasterSteps,
-    etcd: ExternalEtcd | undefined,
-    cluster: pulumi.Resource,
-): pulumi.Output<Ends> {
+export function watchCertificates(run: Run): pulumi.Output<Ends> {
+    const { certificates, adopted } = run.plan;
+    const { pki } = run.of(createKeys);
+    const { masters, etcd } = run.of(prepareControlPlane);
+    const [joined, { updated }] = [run.of(joinMasters), run.of(updateMasters)];
     const masterEnds = pulumi.output(
         Object.fromEntries(
             masters.map((master) => [master.config.name, certificatesEnd(joined.on(master), updated.on(master))]),
         ),
     );
-    const warn = (warning: string) => pulumi.log.warn(warning, cluster);
+    const warn = (warning: string) => pulumi.log.warn(warning, run.cluster);
     pulumi
         .all([masterEnds, pki.renewalClock.urn])
         .apply(([ends, clock]) => certificateWarnings(ends, certificates, clock, adopted).forEach(warn));
@@ -43,11 +36,9 @@ export function watchCertificates(
 }
 
 /** The newest version of Kubernetes on the masters. A program in another language fails only through such an output. */
-export function runningVersion(
-    { updated }: MasterSteps,
-    plan: ClusterPlan,
-    settled: pulumi.Output<unknown>,
-): pulumi.Output<string> {
+export function runningVersion(run: Run, settled: pulumi.Output<unknown>): pulumi.Output<string> {
+    const { plan } = run;
+    const { updated } = run.of(updateMasters);
     return pulumi
         .all([pulumi.all(updated.all.map(({ update }) => update)), settled])
         .apply(
@@ -55,25 +46,15 @@ export function runningVersion(
         );
 }
 
-/** The work that the program does itself. */
-export interface LastWork {
-    tainted: Promise<unknown>;
-    /** When it ends, Pulumi deletes the resources of the hosts that leave. */
-    finished: Promise<void>;
-}
-
 /**
  * The record for the next run. It is known once the masters have joined, taints are changed, and nodes may leave. Settings that the
  * masters have refused must not become the ones that later runs insist on, and the run after a failure must still see which nodes
  * are new. The commands need those nodes earlier, so this saves the configuration for them.
  */
-export function acceptedRecord(
-    { plan, checked, firstMaster, inputs }: Run,
-    { joined, tainted, finished }: MasterSteps & LastWork,
-): pulumi.Output<ClusterRecord> {
-    const removesNodes = pulumi.all(joined.all.map(({ urn }) => urn)).apply(async () => {
-        const { previous } = await checked;
-        await tainted;
+export function acceptedRecord(run: Run, finished: Promise<void>): pulumi.Output<ClusterRecord> {
+    const { plan, previous, checked, firstMaster, inputs } = run;
+    const removesNodes = pulumi.all(run.of(joinMasters).all.map(({ urn }) => urn)).apply(async () => {
+        await run.of(changeTaints);
         requireNoFailure();
         return leavingNodes(plan, previous).length > 0;
     });

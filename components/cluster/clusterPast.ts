@@ -3,29 +3,53 @@ import type { ClusterPlan } from "../../config/clusterPlan";
 import type { ClusterPast } from "../../config/safeDefaults";
 import { clusterConfig } from "../../config/schema/cluster";
 import { encryption } from "../../config/schema/encryption";
-import { clusterType } from "../pulumi/clusterTypes";
+import { sshEndpoints } from "../../config/ssh/sshEndpoint";
 import { stackOutputsIn } from "../pulumi/lastOutputs";
 import { nameInUrn } from "../pulumi/nameInUrn";
 import type { ResourceOutputs } from "../pulumi/state";
-import { parseUrn } from "../pulumi/urn";
-import { type PreviousCluster, previousCluster, replacesAllMasters } from "./previousCluster";
+import { clustersIn, type PreviousCluster, previousCluster, replacesAllMasters } from "./previousCluster";
 import type { Recovery } from "./recovery";
 
-/** Finds a cluster before its id is known: by its name, or by a former one if this run renames it. */
-export function previousByName(
+/** An endpoint of the plan has a `bastion`, and a stored connection a `proxy`. */
+interface Route {
+    host: unknown;
+    port?: unknown;
+    bastion?: Route;
+    proxy?: unknown;
+}
+
+/** Networks behind different bastions may have the same addresses. */
+function routeOf({ host, port, proxy, bastion = proxy as Route | undefined }: Route): string {
+    return `${host}:${port} ${bastion ? routeOf(bastion) : ""}`;
+}
+
+/**
+ * Finds a cluster before its id is known: by its name, by an alias, or by a master, because the aliases of a parent are known only
+ * later. The id then confirms that (components/cluster/work/fingerprints.ts).
+ */
+export function findPrevious(
     state: ResourceOutputs,
     name: string,
+    plan: ClusterPlan,
     aliases: pulumi.ResourceOptions["aliases"] = [],
 ): PreviousCluster {
-    const present = Object.keys(state)
-        .map(parseUrn)
-        .filter(({ type }) => type === clusterType)
-        .map((cluster) => cluster.name);
+    const present = clustersIn(state);
     const former = aliases.map((alias) =>
         typeof alias === "string" ? nameInUrn(alias) : (alias as pulumi.Alias).name,
     );
     const found = [name, ...former].find((one): one is string => typeof one === "string" && present.includes(one));
-    return previousCluster(state, found ?? name);
+    const named = previousCluster(state, found ?? name);
+    if (named.hosts.size > 0) {
+        return named;
+    }
+    const endpoints = sshEndpoints(plan);
+    const routes = plan.masters.flatMap(({ name }) => endpoints.get(name) ?? []).map(routeOf);
+    const hasMaster = ({ records }: PreviousCluster): boolean =>
+        [...records.values()].some(
+            ({ role, login }) => role === "master" && login && routes.includes(routeOf(login.connection)),
+        );
+    const others = present.filter((other) => other !== named.name).map((other) => previousCluster(state, other));
+    return others.find(hasMaster) ?? named;
 }
 
 /** What the defaults depend on. */

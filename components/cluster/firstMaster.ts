@@ -77,11 +77,6 @@ export class FirstMaster extends pulumi.ComponentResource {
         return this.initHost.settings;
     }
 
-    /** Name of the master that initializes. */
-    hostName(): Promise<string> {
-        return this.initHost.name();
-    }
-
     /** The master that the load balancer forwards to until masters have joined. */
     backEndOf(masters: JoiningMaster[]): pulumi.Output<BackEnd> {
         return this.initHost.of(masters, ({ backEnd }) => backEnd);

@@ -10,31 +10,38 @@ import type { BroughtKeys } from "../hostFiles/encryptionConfiguration";
 import type { Role } from "../hostFiles/hostSettings";
 import { maintainedVersion } from "../hostFiles/maintainCommand";
 import type { MachineRecord } from "../machines/machineRecord";
+import { formerAttempts } from "../migrations/4-attempts";
 import { hasStoredDelete } from "../migrations/4-deletes";
 import { migrated } from "../migrations/resources";
 import type { Foundations, PauseRecord } from "../nodes/pauseRecord";
-import { addonsType, adoptionType, clusterType } from "../pulumi/clusterTypes";
+import { addonsType, adoptionType, clusterType, externalEtcdType, foundingType } from "../pulumi/clusterTypes";
 import { revealed } from "../pulumi/markedSecrets";
 import { roleOfComponent } from "../pulumi/nodeTypes";
 import { stashType, stepTypes } from "../pulumi/pluginTypes";
-import { attemptSuffix, type Kind, kinds } from "../pulumi/resourceNames";
+import { type Kind, kinds } from "../pulumi/resourceNames";
 import type { ResourceOutputs } from "../pulumi/state";
 import { type ClusterStepName, storedArguments } from "../pulumi/steps";
 import { parseUrn, type Urn } from "../pulumi/urn";
 import type { Connection } from "../ssh/connection";
 import type { SavedStep } from "../ssh/plannedSteps";
+import type { Attempt } from "../state/hostRecord";
 import { type HostRecord, recordName } from "../state/hostRecord";
-import type { AppliedConfig } from "./clusterRecord";
+import { type AppliedConfig, type ClusterRecord, recordIn } from "./clusterRecord";
 import { storedRecords } from "./storedRecords";
 
 /** A cluster as the last run has left it in the state. Names of resources lack that of the cluster: "m1-join". */
 export interface PreviousCluster {
     /** In the state. It differs from the present one if this run renames the cluster. */
     name: string;
+    id?: string;
+    /** Undefined until a run has passed its checks. */
+    record?: ClusterRecord;
     /** Whether its steps still have the deletes of an earlier format. */
     needsMigration: boolean;
     /** Those of its hosts and their steps, by their names. */
     records: Map<string, HostRecord>;
+    /** Of `runner: command`, by the names of the steps. */
+    attempts: Map<string, Attempt>;
     /** Those that have been prepared, by name. */
     hosts: Map<string, PreviousHost>;
     /** Names of the masters, workers and etcd members that have joined. */
@@ -54,6 +61,11 @@ export interface PreviousCluster {
     endpoint?: string;
     /** The configuration of the last run in which all masters have joined. */
     applied?: AppliedConfig;
+    /** That of a run that removes nodes. It differs from `applied` if the run has stopped before they could leave. */
+    newestConfig?: AppliedConfig;
+    s3SecretAccessKey?: string;
+    /** Whether it has an external etcd that this program manages. */
+    hasEtcdHosts: boolean;
     /** By the name of the host. */
     machines: Map<string, MachineRecord>;
     /** By the name of a master or etcd host: the IDs of the resources that stand for its machine, by TYPE::NAME. */
@@ -132,25 +144,40 @@ interface Resource extends Urn {
     outputs: Record<string, unknown>;
 }
 
-/** @param id finds the cluster if this run renames it */
-export function previousCluster(state: ResourceOutputs, cluster: string, id?: string): PreviousCluster {
-    const { name, outputs, resources } = findCluster(state, cluster, id);
+/** The names of a stack's clusters. */
+export function clustersIn(state: ResourceOutputs): string[] {
+    return Object.keys(state)
+        .map(parseUrn)
+        .flatMap(({ type, name }) => (type === clusterType ? name : []));
+}
+
+/** The one reader of a cluster's state, for runs and for commands. @throws RunError if a newer version has written it */
+export function previousCluster(state: ResourceOutputs, name: string): PreviousCluster {
+    const { outputs, resources } = findCluster(state, name);
     const steps = resources.filter(({ type }) => stepTypes.includes(type));
     const commands = [...steps, ...resources.filter(({ type }) => type === "command:local:Command")];
     const stashes = new Map(resources.filter(({ type }) => type === stashType).map((one) => [one.name, one]));
     const keys = resources.filter(({ type }) => type === "random:index/randomBytes:RandomBytes");
     const stashed = (name: string): unknown => stashes.get(name)?.outputs.input;
-    const attemptOf = (step: string): number | undefined =>
-        (revealed(stashed(step + attemptSuffix)) as { number?: number } | undefined)?.number;
     const taints = stashed("taints") as TaintRecord | undefined;
     const stepOf = (step: ClusterStepName): Resource | undefined => steps.find(({ name }) => name === step);
     const isInitialized = stepOf("first-master-found") !== undefined;
     const records = storedRecords(name, resources);
+    // The steps of the whole cluster move to another master's record if the first one leaves.
+    const attempts = new Map(
+        [
+            ...formerAttempts([...stashes.keys()].map((stash) => [stash, stashed(stash)])),
+            ...[...records.values()].flatMap((record) => Object.entries(record.steps ?? {})),
+        ].sort(([, one], [, other]) => one.number - other.number),
+    );
     const changes = { attempt: 0, leaving: [], hosts: {}, ...(stashed("changes") as object) };
     return {
         name,
+        id: resources.find((one) => one.name === "id")?.outputs.result as string | undefined,
+        record: recordIn(outputs),
         needsMigration: steps.some(hasStoredDelete),
         records,
+        attempts,
         ...hostsOf(steps, records, changes.leaving),
         isInitialized,
         // A refused first run leaves the id and the keys. But only a run that passes the checks gives the component outputs.
@@ -162,6 +189,11 @@ export function previousCluster(state: ResourceOutputs, cluster: string, id?: st
         hasEncryptionKey: resources.some(({ name }) => /^encryption-key(-\d+)?$/.test(name)),
         endpoint: outputs.endpoint as string | undefined,
         applied: outputs.applied as AppliedConfig | undefined,
+        newestConfig: resources.find(({ type }) => type === foundingType)?.outputs.newestConfig as
+            | AppliedConfig
+            | undefined,
+        s3SecretAccessKey: outputs.s3SecretAccessKey as string | undefined,
+        hasEtcdHosts: resources.some(({ type }) => type === externalEtcdType),
         machines: recordsOf(resources, "machine"),
         machineIds: recordsOf(resources, "machine-ids"),
         changes: { ...changes, ended: Number(stashed("changes-ended") ?? 0) },
@@ -175,7 +207,7 @@ export function previousCluster(state: ResourceOutputs, cluster: string, id?: st
         rollbacks: (stashed("rollbacks") as string | undefined)?.split(" ") ?? [],
         rollbackAttempts: (stashed("rollback-attempts") as RollbackAttempts | undefined) ?? { reverted: 0 },
         taints: taints && { ...taints, applied: Number(stashed("taints-applied") ?? 0) },
-        steps: steps.map(({ type, name, outputs }) => ({ type, name, outputs, attempt: attemptOf(name) })),
+        steps: steps.map(({ type, name, outputs }) => ({ type, name, outputs, attempt: attempts.get(name)?.number })),
         reports: new Map(commands.map(({ name, outputs }) => [name, String(outputs.stdout ?? "")])),
         network: networkOf(resources),
         addons: resources
@@ -294,20 +326,13 @@ export function replacesAllMasters(plan: ClusterPlan, previous: PreviousCluster)
  * The outputs of a cluster's component, and the resources below it. The engine does not return parents, so names decide: a
  * resource belongs to the cluster with the longest name that fits.
  */
-function findCluster(
-    state: ResourceOutputs,
-    cluster: string,
-    id?: string,
-): { name: string; outputs: Resource["outputs"]; resources: Resource[] } {
+function findCluster(state: ResourceOutputs, own: string): { outputs: Resource["outputs"]; resources: Resource[] } {
     const all = Object.entries(state)
         .map(([urn, resource]) => ({ ...parseUrn(migrated({ urn }).urn), urn, outputs: resource?.outputs ?? {} }))
         .filter(({ types }) => types.includes(clusterType));
-    const own =
-        all.find(({ outputs }) => id !== undefined && outputs.result === id)?.name.replace(/-id$/, "") ?? cluster;
     const clusters = all.filter(({ type }) => type === clusterType);
     const longer = clusters.filter(({ name }) => name.length > own.length);
     return {
-        name: own,
         outputs: clusters.find(({ name }) => name === own)?.outputs ?? {},
         resources: all
             .filter(({ name }) => name.startsWith(`${own}-`))

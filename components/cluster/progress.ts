@@ -27,11 +27,11 @@ const order = [
     [others],
 ] as const;
 
-export type Phase = (typeof order)[number][number];
+export type Title = (typeof order)[number][number];
 
-export function phaseOf(step: StepName, isWorker: boolean): Phase {
+export function phaseOf(step: StepName, isWorker: boolean): Title {
     const nodes = isWorker ? "workers" : "masters";
-    const stepsIn: [Phase, ...StepName[]][] = [
+    const stepsIn: [Title, ...StepName[]][] = [
         [preparing, "host", "prepare", "install-load-balancer", "stage"],
         ["update etcd hosts", "maintain-etcd"],
         ["join etcd hosts", "join-etcd"],
@@ -46,7 +46,7 @@ export function phaseOf(step: StepName, isWorker: boolean): Phase {
 
 /** A step, or another resource, for which the run waits. */
 export interface Work {
-    phase: Phase;
+    phase: Title;
     /** What the phase counts: usually a host. */
     unit: string;
     isWorker?: boolean;
@@ -57,15 +57,15 @@ export interface Work {
  * The phases that run now, with their counts: "join workers 2/8". The engine tells a program only when a step ends. So a phase
  * counts as begun if one of its hosts is done, or if one is prepared and the earlier phases have ended.
  */
-export function currentPhases(work: Work[]): Map<Phase, string> {
-    const units = (some: Work[], phase: Phase): Set<string> =>
+export function currentPhases(work: Work[]): Map<Title, string> {
+    const units = (some: Work[], phase: Title): Set<string> =>
         new Set(some.filter((one) => one.phase === phase).map(({ unit }) => unit));
     const open = work.filter(({ isDone }) => !isDone);
     const unprepared = units(open, preparing);
     // Only its own steps wait for the preparation of a worker.
     const ready = open.filter(({ phase, unit, isWorker }) => (phase === preparing ? !isWorker : !unprepared.has(unit)));
-    const next: readonly Phase[] = order.find((phases) => phases.some((one) => units(ready, one).size > 0)) ?? [];
-    const current = new Map<Phase, string>();
+    const next: readonly Title[] = order.find((phases) => phases.some((one) => units(ready, one).size > 0)) ?? [];
+    const current = new Map<Title, string>();
     for (const phase of order.flat()) {
         const [all, left] = [units(work, phase).size, units(open, phase).size];
         const isNext = phase === preparing || (next.includes(phase) && units(ready, phase).size > 0);
@@ -90,7 +90,7 @@ export function reportProgress(
     paused: number,
 ): NodeJS.Timeout {
     const prefix = `${pulumi.resourceName(cluster)}-`;
-    let [looks, last, shown, silent] = [0, "", new Set<Phase>(), [] as string[]];
+    let [looks, last, shown, silent] = [0, "", new Set<Title>(), [] as string[]];
     const look = (): void => {
         const isTime = ++looks % looksPerCount === 0;
         const current = currentPhases(work());

@@ -1,17 +1,14 @@
+import assert from "node:assert";
 import { AsyncLocalStorage } from "node:async_hooks";
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { type DeliveredFile, stepInput } from "../hostFiles/delivery";
-import type { BroughtKeys } from "../hostFiles/encryptionConfiguration";
 import type { MachineFacts } from "../machines/machineRecord";
-import type { PauseRecord } from "../nodes/pauseRecord";
 import { irreplaceableOutput } from "../pulumi/irreplaceable";
-import { lastResourceOutputs } from "../pulumi/lastOutputs";
 import { isMocked } from "../pulumi/mocks";
 import { nameInUrn } from "../pulumi/nameInUrn";
 import { ProgramWork } from "../pulumi/programWork";
 import { resolved } from "../pulumi/resolved";
-import type { ResourceOutputs } from "../pulumi/state";
 import { AnyMaster } from "../ssh/anyMaster";
 import { runStep } from "../ssh/hostScripts";
 import { PlannedSteps } from "../ssh/plannedSteps";
@@ -20,78 +17,95 @@ import type { LastOutputsOf, StepRunner } from "../ssh/stepRunner";
 import { hookName } from "../state/hostRecord";
 import { Records } from "../state/records";
 import type { ClusterInputs } from "./clusterInputs";
-import { type ClusterRecord, recordIn } from "./clusterRecord";
-import type { FirstMaster } from "./firstMaster";
-import { type PreviousCluster, previousCluster } from "./previousCluster";
+import type { ClusterRecord } from "./clusterRecord";
+import { FirstMaster } from "./firstMaster";
+import type { RunPlan } from "./plan/planRun";
+import type { PreviousCluster } from "./previousCluster";
 import { namesInRecords } from "./storedRecords";
 
-/** What the last run has left. */
-export interface LastState {
-    /** Of the whole stack. */
-    state: ResourceOutputs;
-    previous: PreviousCluster;
-    record?: ClusterRecord;
-}
-
-/** What the checks have found out. */
+/** What the engine has told about the resources that the steps need. */
 export interface Findings {
     machines: MachineFacts[];
-    broughtKeys?: BroughtKeys;
-    /** Of the paused workers that have joined, by their names. */
-    paused: Map<string, PauseRecord>;
     /** For the next run. */
     nextRecord: ClusterRecord;
 }
 
-export type CheckedState = LastState & Findings;
+/** Registers steps. Later phases ask for its result, to wait for them. */
+export type Phase<Result = unknown> = (run: Run) => Result;
 
-/**
- * One `pulumi up` or preview of one cluster. It has the last state and the runner of the steps, and all work that the program
- * does itself begins here.
- */
+/** Work that the program does itself, without a resource. Its error fails the run. */
+export type Task = (run: Run) => Promise<void>;
+
+/** The parts of a run that need its phases. */
+export interface RunParts {
+    /** Runs after the cluster's constructor has returned. */
+    check(run: Run): Promise<Findings>;
+    /** Returns what runs before the engine deletes a record. */
+    leave(run: Run): pulumi.ResourceHookFunction;
+}
+
+/** One `pulumi up` or preview of one cluster: what all of its phases share. */
 export class Run {
     readonly plan: ClusterPlan;
+    readonly previous: PreviousCluster;
+    /** Options for the cluster's children. */
+    readonly child: { parent: pulumi.Resource };
+    /** Has the cluster's id. */
+    readonly firstMaster: FirstMaster;
     readonly work: ProgramWork = new ProgramWork();
     /** Use it only if `work.mayConnect`. */
     readonly anyMaster: AnyMaster;
-    /** Every step waits for this. It rejects if the run would harm the cluster. */
-    readonly checked: Promise<CheckedState>;
+    /** Every step waits for this. It rejects if a key or a machine would be lost. */
+    readonly checked: Promise<Findings>;
     readonly runner: StepRunner;
     readonly planned: PlannedSteps = new PlannedSteps();
     readonly records: Records;
     /** Whether all steps and last checks have succeeded. Only then may a host leave. */
     mayRemove = false;
-    /** The CAs by which a host without a cluster id is known. Set when the PKI is registered. */
-    trustedCas?: pulumi.Output<string>;
+    private readonly results = new Map<Phase, unknown>();
 
     /**
      * @param cluster the component, which gets the messages
      * @param resources the list to which each resource of the cluster is added
-     * @param firstMaster has the cluster's id
-     * @param check runs after the cluster's constructor has returned
-     * @param hookOf returns what runs before the engine deletes a record
      */
     constructor(
         readonly inputs: ClusterInputs,
+        readonly runPlan: RunPlan,
         readonly cluster: pulumi.Resource,
         private readonly resources: readonly pulumi.Resource[],
-        readonly firstMaster: FirstMaster,
-        check: (run: Run, last: LastState) => Promise<Findings>,
-        hookOf: (run: Run) => pulumi.ResourceHookFunction,
+        { check, leave }: RunParts,
     ) {
-        this.plan = inputs.plan;
+        const { name, plan, previous, access } = inputs;
+        this.plan = plan;
+        this.previous = previous;
+        this.child = { parent: cluster };
+        this.firstMaster = new FirstMaster(name, plan, this.child);
         this.anyMaster = new AnyMaster(
-            this.plan.masters.map(({ name }) => name),
-            inputs.access,
+            plan.masters.map((master) => master.name),
+            access,
         );
-        const checked = this.readState().then(async (last) => ({ ...last, ...(await check(this, last)) }));
-        this.checked = this.work.start(checked);
-        this.runner = inputs.runner.forSteps(this.afterChecks((last) => lastOutputsIn(last, inputs.name)));
-        this.records = this.createRecords(hookOf(this));
+        this.checked = this.work.start(resolved(cluster.urn).then(() => check(this)));
+        this.runner = inputs.runner.forSteps(this.afterChecks(() => lastOutputsIn(inputs)));
+        this.records = this.createRecords(leave(this));
+    }
+
+    begin(phase: Phase): void {
+        this.results.set(phase, phase(this));
+    }
+
+    /** The result of an earlier phase. */
+    of<Result>(phase: Phase<Result>): Result {
+        assert.ok(this.results.has(phase), `${phase.name} comes too late in the order of the run`);
+        return this.results.get(phase) as Result;
+    }
+
+    /** The same, for a phase that comes later in a rollback, or only in one. */
+    ifEarlier<Result>(phase: Phase<Result>): Result | undefined {
+        return this.results.get(phase) as Result | undefined;
     }
 
     /** Starts work of the program once the checks have passed. A resource or an output must wait for the result. */
-    afterChecks<Result>(work: (checked: CheckedState) => Result | Promise<Result>): Promise<Result> {
+    afterChecks<Result>(work: (checked: Findings) => Result | Promise<Result>): Promise<Result> {
         return this.work.start(this.checked.then(work));
     }
 
@@ -106,35 +120,23 @@ export class Run {
     }
 
     private createRecords(beforeDelete: pulumi.ResourceHookFunction): Records {
-        const { name } = this.inputs;
+        const { name, state, previous, runner } = this.inputs;
         // A process may run several programs, and the engine's call belongs to none.
         const callback = AsyncLocalStorage.bind(beforeDelete);
         const register = (cluster: string): pulumi.ResourceHook | undefined =>
             isMocked() ? undefined : new pulumi.ResourceHook(hookName(cluster), callback);
-        const former = this.afterChecks(async ({ state, previous }) => {
-            // A host may leave in the run that renames its cluster, or fail to.
-            const names = namesInRecords(state, await resolved(this.firstMaster.id.result));
-            for (const other of names.filter((one) => one !== name)) {
-                register(other);
-            }
-            return previous.records;
-        });
+        // A host may leave in the run that renames its cluster, or fail to.
+        const formerNames = namesInRecords(state, previous.id).filter((other) => other !== name);
+        const registered = this.afterChecks(() => formerNames.map(register));
         // A host that the run cannot reach gets no record, so that its entry can go without a connection.
-        const keys = this.work.start(this.planned.mayBegin.then(() => this.resources.filter(irreplaceableOutput)));
-        return new Records({ cluster: name, hook: register(name), keys, former });
-    }
-
-    /** @throws RunError if the state cannot be read, or a newer version has written it */
-    private async readState(): Promise<LastState> {
-        const { name, recovery } = this.inputs;
-        const state = await lastResourceOutputs();
-        const record = recordIn(state[await resolved(this.cluster.urn)]?.outputs);
-        const previous = previousCluster(state, name, await resolved(this.firstMaster.id.result));
-        this.inputs.migration.requireDone(previous);
-        return { state, previous: recovery?.complete(previous) ?? previous, record };
+        const keys = this.work.start(
+            Promise.all([registered, this.planned.mayBegin]).then(() => this.resources.filter(irreplaceableOutput)),
+        );
+        const attempts = runner.name === "command" ? previous.attempts : undefined;
+        return new Records({ cluster: name, hook: register(name), keys, former: previous.records, attempts });
     }
 }
 
-function lastOutputsIn({ state, previous }: LastState, cluster: string): LastOutputsOf {
-    return (urn) => state[urn]?.outputs ?? previous.outputs.get(nameInUrn(urn).slice(cluster.length + 1));
+function lastOutputsIn({ name, state, previous }: ClusterInputs): LastOutputsOf {
+    return (urn) => state[urn]?.outputs ?? previous.outputs.get(nameInUrn(urn).slice(name.length + 1));
 }

@@ -32,18 +32,23 @@ export interface Runner {
     warnings: string[];
     /** @param state of the stack before this run */
     forSteps(state: Promise<LastOutputsOf>): StepRunner;
-    /** @throws RunError if it cannot take over the steps that the state has */
-    takeOver(steps: StepInState[]): void;
     /** Returns the steps whose hosts do not answer. */
     unreached(): Promise<string[]>;
 }
 
 /**
- * @param steps returns those in the state
+ * @param steps those in the state
  * @throws RunError if the configuration needs our plugin, and cannot have it
  */
-export function chooseRunner(plan: ClusterPlan, steps: () => StepInState[]): Runner {
-    const name = plan.runner ?? runnerOf(steps()) ?? ((pluginOfProject() ?? isMocked()) ? "plugin" : "command");
+export function chooseRunner(plan: ClusterPlan, steps: StepInState[]): Runner {
+    const former = runnerOf(steps);
+    const name = plan.runner ?? former ?? ((pluginOfProject() ?? isMocked()) ? "plugin" : "command");
+    // The steps of our plugin lack the inputs that a Command needs.
+    if (former === "plugin" && name === "command") {
+        throw new pulumi.RunError(
+            "This cluster's steps run with the plugin kubeadm-ha, and cannot change to 'runner: command'. No host was changed. Set 'runner: plugin', and name the plugin in Pulumi.yaml (docs/runners.md).",
+        );
+    }
     return name === "plugin" ? withPlugin() : withCommands(plan);
 }
 
@@ -57,7 +62,7 @@ function runnerOf(steps: StepInState[]): RunnerName | undefined {
 
 function withPlugin(): Runner {
     requirePlugin();
-    return { name: "plugin", warnings: [], forSteps: () => pluginRunner, takeOver: () => {}, unreached: askPlugin };
+    return { name: "plugin", warnings: [], forSteps: () => pluginRunner, unreached: askPlugin };
 }
 
 function withCommands(plan: ClusterPlan): Runner {
@@ -65,14 +70,6 @@ function withCommands(plan: ClusterPlan): Runner {
         name: "command",
         warnings: commandRunnerWarnings(plan, process.env.SSH_AUTH_SOCK, { backendUrl: backendUrl() }),
         forSteps: commandRunner,
-        takeOver(steps: StepInState[]): void {
-            // The steps of our plugin lack the inputs that a Command needs.
-            if (runnerOf(steps) === "plugin") {
-                throw new pulumi.RunError(
-                    "This cluster's steps run with the plugin kubeadm-ha, and cannot change to 'runner: command'. No host was changed. Set 'runner: plugin', and name the plugin in Pulumi.yaml (docs/runners.md).",
-                );
-            }
-        },
         unreached: async () => [],
     };
 }

@@ -2,14 +2,9 @@ import { formerRecords, isFormerRecord } from "../migrations/4-deletes";
 import { addonsType } from "../pulumi/clusterTypes";
 import { revealed } from "../pulumi/markedSecrets";
 import { stashType } from "../pulumi/pluginTypes";
-import type { ResourceOutputs } from "../pulumi/state";
+import type { ResourceOutputs, StoredResource } from "../pulumi/state";
 import { parseUrn } from "../pulumi/urn";
 import { type HostRecord, recordName } from "../state/hostRecord";
-
-interface Stored {
-    urn: string;
-    outputs?: Record<string, unknown>;
-}
 
 /** Whether this is the record of a host or of a step. An add-on may have such a name, too. */
 export function isRecord(urn: string): boolean {
@@ -23,7 +18,7 @@ export function isRecord(urn: string): boolean {
  * Reads the records of a cluster by their names, for runs and for commands.
  * @param resources those below the cluster, from a state of any format
  */
-export function storedRecords(cluster: string, resources: Stored[]): Map<string, HostRecord> {
+export function storedRecords(cluster: string, resources: StoredResource[]): Map<string, HostRecord> {
     const inputsOf = (matches: (urn: string) => boolean): HostRecord[] =>
         resources.filter(({ urn }) => matches(urn)).map(({ outputs }) => revealed(outputs?.input) as HostRecord);
     const records = [
@@ -35,7 +30,7 @@ export function storedRecords(cluster: string, resources: Stored[]): Map<string,
 }
 
 /** The names that the cluster with this id had when its records were saved. */
-export function namesInRecords(state: ResourceOutputs, id: string): string[] {
+export function namesInRecords(state: ResourceOutputs, id: string | undefined): string[] {
     const names = Object.entries(state).flatMap(([urn, resource]) => {
         const record = isRecord(urn) ? (revealed(resource?.outputs?.input) as HostRecord | undefined) : undefined;
         return id && record?.cluster === id ? parseUrn(urn).name.slice(0, -recordName(record).length - 1) : [];

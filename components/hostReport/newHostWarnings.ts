@@ -13,19 +13,12 @@ export type PreparedHost = pulumi.Resource & { config: { name: string }; prepare
  * Warns of what `check` would find on the new hosts, as soon as their first step has ended (hosts/lib/system/needs.sh).
  * @param before has what steps have printed in earlier runs. That is not repeated, because the cause may be gone
  */
-export function warnOfNewHosts(
-    hosts: PreparedHost[],
-    plan: ClusterPlan,
-    before: Promise<{ state: ResourceOutputs }>,
-): void {
+export function warnOfNewHosts(hosts: PreparedHost[], plan: ClusterPlan, before: ResourceOutputs): void {
     const begun = Date.now();
-    const earlier = before.then(
-        ({ state }) => new Set(Object.values(state).map((resource) => resource?.outputs?.stdout)),
-        () => new Set(), // the cluster's outputs report the error
-    );
+    const earlier = new Set(Object.values(before).map((resource) => resource?.outputs?.stdout));
     for (const host of pulumi.runtime.isDryRun() ? [] : hosts) {
-        host.prepared.stdout.apply(async (stdout) => {
-            if (stdout && !(await earlier).has(stdout)) {
+        host.prepared.stdout.apply((stdout) => {
+            if (stdout && !earlier.has(stdout)) {
                 for (const warning of newHostWarnings(host.config.name, stdout, plan, begun)) {
                     pulumi.log.warn(warning, host);
                 }

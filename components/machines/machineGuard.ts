@@ -25,7 +25,7 @@ export function guardMachine(args: MachineGuardArgs, parent: pulumi.Resource): v
 
 /**
  * The engine deletes a machine that was dropped, or whose replacement it has created, only after the program has succeeded. So a
- * check of these IDs is early enough (components/cluster/checks/replacedMachines.ts). Nothing depends on the record, so that
+ * check of these IDs is early enough (components/cluster/plan/replacedMachines.ts). Nothing depends on the record, so that
  * `pulumi state delete` can remove it.
  */
 function recordIds({ cluster, host, facts }: MachineGuardArgs, parent: pulumi.Resource): void {

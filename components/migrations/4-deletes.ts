@@ -5,6 +5,7 @@ import { clusterType } from "../pulumi/clusterTypes";
 import { revealed, storedSecret } from "../pulumi/markedSecrets";
 import { roleOfComponent } from "../pulumi/nodeTypes";
 import { stepTypes } from "../pulumi/pluginTypes";
+import type { StoredResource } from "../pulumi/state";
 import { hostStepsWhere, type UndoneStepName } from "../pulumi/steps";
 import { parseUrn } from "../pulumi/urn";
 import { type HostRecord, hookName, recordName, type StoredLogin } from "../state/hostRecord";
@@ -19,16 +20,6 @@ const formerRecordType = "kubeadm:index:FormerRecord";
 
 export const isFormerRecord = (urn: string): boolean => urn.includes(`${formerRecordType}::`);
 
-/** A resource of a state. A running program sees only its outputs. */
-interface Stored {
-    urn: string;
-    parent?: string;
-    inputs?: Record<string, unknown>;
-    outputs?: Record<string, unknown>;
-    dependencies?: string[];
-    retainOnDelete?: boolean;
-}
-
 /** The outputs of a step. Only a `remote.Command` has `stdin`, and only the plugin's resource `lastStdin`. */
 interface StoredStep {
     connection: StoredLogin["connection"];
@@ -37,7 +28,7 @@ interface StoredStep {
     lastStdin?: string;
 }
 
-export function hasStoredDelete({ urn, outputs }: Stored): boolean {
+export function hasStoredDelete({ urn, outputs }: StoredResource): boolean {
     const { types, type, name } = parseUrn(urn);
     const isStep = types.includes(clusterType) && stepTypes.includes(type);
     return isStep && outputs?.delete !== undefined && !name.endsWith("-deletion-guard");
@@ -46,11 +37,11 @@ export function hasStoredDelete({ urn, outputs }: Stored): boolean {
 interface FormerRecord {
     record: HostRecord;
     /** The step whose delete it takes over. */
-    from: Stored;
+    from: StoredResource;
 }
 
 /** Returns none for a state without stored deletes. @param resources those below the cluster */
-export function formerRecords(cluster: string, resources: Stored[]): FormerRecord[] {
+export function formerRecords(cluster: string, resources: StoredResource[]): FormerRecord[] {
     if (!resources.some(hasStoredDelete)) {
         return [];
     }
@@ -61,7 +52,7 @@ export function formerRecords(cluster: string, resources: Stored[]): FormerRecor
     return [...ofHosts, ...ofSteps].map(({ record, from }) => ({ record: { ...record, cluster: id }, from }));
 }
 
-function ofHost(name: string, from: Stored, byName: Map<string, Stored>): FormerRecord | undefined {
+function ofHost(name: string, from: StoredResource, byName: Map<string, StoredResource>): FormerRecord | undefined {
     const { types, type } = parseUrn(migrated(from).urn);
     const host = /^(.+)-(host|reset|install-load-balancer)$/.exec(name)?.[1];
     const role = roleOfComponent(types.at(-2));
@@ -75,7 +66,7 @@ function ofHost(name: string, from: Stored, byName: Map<string, Stored>): Former
     return { record: { host, role, returns, ...(lost ? { lost } : { login: loginOf(from) }) }, from };
 }
 
-function ofStep(name: string, from: Stored, hosts: FormerRecord[]): FormerRecord | undefined {
+function ofStep(name: string, from: StoredResource, hosts: FormerRecord[]): FormerRecord | undefined {
     const [script, ...args] = String(revealed(from.outputs?.delete)).split("/step ").at(-1)?.split(" ") ?? [];
     const [step] = hostStepsWhere(({ undo }) => undo === script) as UndoneStepName[];
     const [, host, suffix] = new RegExp(`^(.+)-${step}(?:-([\\d.:a-f]+))?(?:-undo)?$`).exec(name) ?? [];
@@ -86,7 +77,7 @@ function ofStep(name: string, from: Stored, hosts: FormerRecord[]): FormerRecord
     );
 }
 
-function loginOf({ outputs }: Stored): StoredLogin {
+function loginOf({ outputs }: StoredResource): StoredLogin {
     const { connection, delete: command = "", stdin = "", lastStdin = stdin } = revealed(outputs) as StoredStep;
     if (command.includes("sudo -k -S ")) {
         return { connection, elevation: { how: "password", password: lastStdin.split("\n", 1)[0] } };
@@ -99,7 +90,7 @@ export function withoutStoredDeletes({
     urn,
     oldState,
 }: pulumi.StateMigrationArgs): pulumi.StateMigrationResult | undefined {
-    const [root, ...resources] = oldState as Stored[];
+    const [root, ...resources] = oldState as StoredResource[];
     const cluster = parseUrn(root.urn).name;
     const records = formerRecords(cluster, resources).map((one) => ({ ...one, ...placeOf(one, cluster) }));
     if (records.length === 0) {
@@ -146,7 +137,7 @@ function rankOf({ role, step }: HostRecord): number {
     return step === "peer" ? 1 : step === "virtual-ip" ? 2 : isNode || step ? 3 : 0;
 }
 
-function withoutDelete(step: Stored): Stored {
+function withoutDelete(step: StoredResource): StoredResource {
     const without = ({
         delete: command,
         lastStdin,
@@ -165,7 +156,7 @@ function withoutDelete(step: Stored): Stored {
 }
 
 /** An earlier release would store the deletes again, also if this run fails. */
-function withPresentFormat(cluster: Stored): Stored {
+function withPresentFormat(cluster: StoredResource): StoredResource {
     const stored = cluster.outputs?.record;
     if (!stored) {
         return cluster;

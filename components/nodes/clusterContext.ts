@@ -4,7 +4,6 @@ import type { DeliveredFile } from "../hostFiles/delivery";
 import type { Machine } from "../machines/machine";
 import type { Pki } from "../pki/pki";
 import { Host, type HostArgs } from "../ssh/host";
-import type { HostStep } from "../ssh/hostStep";
 import type { PlannedSteps } from "../ssh/plannedSteps";
 import type { SshAccess } from "../ssh/sshAccess";
 import type { StepRunner } from "../ssh/stepRunner";
@@ -32,19 +31,13 @@ export interface ClusterContext {
     gates: UpgradeGates;
     waits: RolloutWaits;
     /** For the steps that change the version of Kubernetes. Default: none. */
-    revertedRollbacks?: pulumi.Output<DeliveredFile[]>;
+    revertedRollbacks?: DeliveredFile[];
     /** By the name of the host. Default: none. */
     machines?: Map<string, Machine>;
     /** The API servers' file with the keys for data in etcd, a secret. Default: no encryption. */
     encryption?: pulumi.Output<string>;
     /** The keys that only restores need, for each master. Default: none. */
     restoreKeys?: pulumi.Output<DeliveredFile[]>;
-}
-
-/** A step that changes the whole cluster. It runs on one master. */
-export interface ClusterStepArgs extends Pick<ClusterContext, "cluster" | "plan" | "pki" | "revertedRollbacks"> {
-    on: { host: Host; prepared: HostStep };
-    after: pulumi.Input<pulumi.Resource>[];
 }
 
 export function clusterHost(

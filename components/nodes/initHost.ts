@@ -1,7 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { DeliveredFile } from "../hostFiles/delivery";
 import { shellSettings } from "../hostFiles/hostSettings";
-import { resolved } from "../pulumi/resolved";
 import type { ClusterStepName } from "../pulumi/steps";
 import type { Host, StepInputs } from "../ssh/host";
 import type { HostStep } from "../ssh/hostStep";
@@ -41,11 +40,6 @@ export class InitHost {
         const keep = chosen === undefined ? { ignoreChanges: ["input"] } : { replaceOnChanges: ["input"] };
         const record = new pulumi.Stash(resource, { input: chosen ?? first }, { ...opts, ...keep });
         this.recorded = record.output.apply(String);
-    }
-
-    /** The recorded host or, in the preview of a new record, the one that it will have. */
-    async name(): Promise<string> {
-        return (await resolved(this.recorded)) ?? this.args.chosen ?? this.args.first;
     }
 
     /** Reads a value from the recorded host or, if that is not in use any more, from the first host by name. */

@@ -7,11 +7,10 @@ import { componentTypes } from "../pulumi/nodeTypes";
 import type { HostStepName, Role } from "../pulumi/steps";
 import type { Host } from "../ssh/host";
 import type { HostStep } from "../ssh/hostStep";
-import type { ClusterContext, ClusterStepArgs } from "./clusterContext";
+import type { ClusterContext } from "./clusterContext";
 import { NodeComponent } from "./nodeComponent";
-import type { WorkerArgs } from "./worker";
 
-type LostContext = Pick<ClusterContext, "cluster" | "clusterId" | "planned" | "records">;
+type LostContext = Pick<ClusterContext, "cluster" | "clusterId" | "records">;
 
 export interface LostHostArgs extends LostContext {
     host: LostHostPlan;
@@ -33,7 +32,7 @@ export class LostHost {
     private readonly forget: (step: HostStepName, after: pulumi.Input<pulumi.Resource>[]) => HostStep;
 
     constructor(args: LostHostArgs, opts: pulumi.ComponentResourceOptions) {
-        const { host, survivor, step, files, after, planned } = args;
+        const { host, survivor, step, files, after } = args;
         this.revoked = host.revoked;
         const { parent, record, returns } = recordLoss(args, host, opts);
         const settings = {
@@ -47,17 +46,10 @@ export class LostHost {
         this.forget = (name, earlier) => {
             // The step runs once, and Pulumi deletes it only after a successful run without `lost: true`. If that run fails, the host
             // may be back in the cluster, while the step still counts as done.
-            const repeated = pulumi
-                .output(returns)
-                .apply((suffix) =>
-                    suffix
-                        ? survivor.register(name, { ...inputs, suffix }, { parent, dependsOn: [...earlier, record] })
-                        : undefined,
-                );
-            planned?.waitFor(repeated);
+            const opts = { parent, dependsOn: [...earlier, record] };
+            const repeated = returns > 0 && survivor.register(name, { ...inputs, suffix: returns }, opts);
             // Whatever waits for the first removal waits for the repeated one, too.
-            const dependsOn = repeated.apply((step) => [...earlier, step ?? record]);
-            return survivor.register(name, inputs, { parent, dependsOn });
+            return survivor.register(name, inputs, { parent, dependsOn: [...earlier, repeated || record] });
         };
         // Only workers can be revoked.
         this.forgotten = this.forget(host.revoked ? "revoke" : step, after);
@@ -74,43 +66,16 @@ export class LostHost {
 
 /** A lost host keeps only its component and its record. So no later run connects to it, also not the one that deletes its entry. */
 export function recordLoss(
-    { cluster, clusterId, records }: Omit<LostContext, "planned">,
+    { cluster, clusterId, records }: LostContext,
     { name, role }: { name: string; role: Role },
     opts: pulumi.ComponentResourceOptions,
-): { parent: pulumi.Resource; record: pulumi.Resource; returns: Promise<number> } {
+): { parent: pulumi.Resource; record: pulumi.Resource; returns: number } {
     const parent = new NodeComponent(componentTypes[role], `${cluster}-${name}`, opts);
     const returns = records.returnsOf(name, true);
     const record = records.add({ cluster: clusterId, host: name, role, returns, lost: true }, { parent });
     return { parent, record, returns };
 }
 
-/** Removes the nodes that are marked as lost from the cluster. */
-export function removeLostNodes(
-    { plan, pki, by, after, ...context }: Omit<ClusterStepArgs, "on"> & LostContext & { by: ClusterStepArgs["on"] },
-    opts: pulumi.ComponentResourceOptions,
-): LostHost[] {
-    const step = { ...context, survivor: by.host, step: "forget" as const, files: pki.administratorFiles };
-    return plan.lost
-        .filter(({ role }) => role !== "etcd")
-        .map((host) => new LostHost({ ...step, host, after: [...after, by.prepared] }, opts));
-}
-
-/** Removes the revoked hosts among these again. @param refused steps after which all API servers refuse them */
-export function removeRevokedAgain(lost: LostHost[], refused: pulumi.Resource[]): void {
-    for (const host of lost.filter(({ revoked }) => revoked)) {
-        host.forgetAgain(refused);
-    }
-}
-
-/** Lets a master remove the Node of a worker that has got a new disk. */
-export function forgettingFormer(worker: string, { pki, on, after }: ClusterStepArgs): WorkerArgs["forgetFormer"] {
-    return (suffix, parent) => {
-        const whom = forgetFile({ LOST_NODE: worker, REBUILT: "yes" });
-        const files = pulumi.secret(pki.administratorFiles.apply((others) => [whom, ...others]));
-        return on.host.register("forget-former", { about: worker, suffix, files }, { parent, dependsOn: after });
-    };
-}
-
-function forgetFile(settings: Record<string, string>): DeliveredFile {
+export function forgetFile(settings: Record<string, string>): DeliveredFile {
     return { path: "/run/kubeadm-ha/forget.conf", mode: "0600", content: shellSettings(settings) };
 }

@@ -11,7 +11,7 @@ export function encryptionKeys(
     { encryption }: ClusterPlan,
     opts: pulumi.CustomResourceOptions,
     recovered?: (generation: number) => string | undefined,
-    brought?: Promise<BroughtKeys | undefined>,
+    brought?: BroughtKeys,
 ): pulumi.Output<string> | undefined {
     if (!encryption) {
         return undefined;
@@ -27,11 +27,11 @@ export function encryptionKeys(
     return pulumi.secret(
         pulumi
             .all(made)
-            .apply(async (keys) =>
+            .apply((keys) =>
                 encryptionConfiguration(
                     encryption,
                     new Map(keys.map((key, index) => [generations[index], key])),
-                    await brought,
+                    brought,
                 ),
             ),
     );

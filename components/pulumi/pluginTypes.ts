@@ -8,5 +8,5 @@ export const unreachedFunction = "kubeadm-ha:index:unreached";
 export const commandType = "command:remote:Command";
 export const stepTypes = [commandType, hostStepType];
 
-/** Type of the resource that records a Command's attempts (components/ssh/attempt.ts). */
+/** Type of the records. */
 export const stashType = "pulumi:index:Stash";

@@ -39,3 +39,8 @@ export class ProgramWork {
         return (await allSucceed([record])) ? resolved(record.input) : undefined;
     }
 }
+
+/** Does not return if the engine was killed, which the program can outlive. */
+export async function requireEngine({ urn }: pulumi.Resource): Promise<void> {
+    await pulumi.runtime.invoke("pulumi:pulumi:getResource", { urn });
+}

@@ -27,7 +27,7 @@ export const kinds = {
     outside: hostStepsWhere(({ outsideComponent }) => outsideComponent),
 } satisfies Record<string, Kind[]>;
 
-/** Ends the name of the resource that `runner: command` adds to a step (components/ssh/commandRunner.ts). */
+/** Ends the name of the record of a chart's attempt, and of a step's in earlier formats. */
 export const attemptSuffix = "-attempt";
 
 /** Ends the name of a step's record. */

@@ -1,5 +1,18 @@
 import * as pulumi from "@pulumi/pulumi";
 
+/** A resource of an exported state. A running program sees only its outputs. */
+export interface StoredResource {
+    urn: string;
+    type?: string;
+    parent?: string;
+    inputs?: Record<string, unknown>;
+    outputs?: Record<string, unknown>;
+    dependencies?: string[];
+    retainOnDelete?: boolean;
+    /** Whether it is the old half of a replacement. */
+    delete?: boolean;
+}
+
 /** By URN. */
 export type ResourceOutputs = Record<string, { outputs?: Record<string, unknown> } | undefined>;
 

@@ -1,7 +1,7 @@
 import { remote } from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import { ProgramWork } from "../pulumi/programWork";
-import { attemptLine, recordAttempt } from "./attempt";
+import { attemptLine } from "./attempt";
 import { ScriptDelivery } from "./scriptDelivery";
 import type { LastOutputsOf, StepArgs, StepRunner } from "./stepRunner";
 
@@ -9,14 +9,13 @@ import type { LastOutputsOf, StepArgs, StepRunner } from "./stepRunner";
 const discardStdin = "cat >/dev/null";
 
 /**
- * Runs steps as `remote.Command`. That saves nothing of a failed command, so a companion resource records what is attempted.
+ * Runs steps as `remote.Command`.
  * @param state of the stack before this run; no step is registered if it rejects
  */
 export function commandRunner(state: Promise<LastOutputsOf>): StepRunner {
     const delivery = new ScriptDelivery(state, new ProgramWork());
     return (name, step, opts) => {
-        const { connection, atomic, first } = step;
-        const attempt = step.update && !step.once && !atomic ? recordAttempt(name, step, state, opts) : undefined;
+        const { connection, attempt, first } = step;
         const { stdin, ignoreChanges, ...commands } = commandsOf(step, attempt?.number);
         const deliver = (text: string): pulumi.Input<string> =>
             first ? pulumi.output(delivery.stdinOf({ ...first, name, connection, opts, attempt }, text)) : text;
@@ -28,7 +27,7 @@ export function commandRunner(state: Promise<LastOutputsOf>): StepRunner {
             logging: "stderr",
             addPreviousOutputInEnv: false,
         };
-        return new remote.Command(name, args, pulumi.mergeOptions(opts, { ignoreChanges, dependsOn: attempt?.record }));
+        return new remote.Command(name, args, pulumi.mergeOptions(opts, { ignoreChanges }));
     };
 }
 
@@ -52,7 +51,7 @@ function commandsOf(step: StepArgs, attempt: pulumi.Input<number> = 0): Commands
     return {
         create,
         // A replacement gets the inputs of the program, also those that are ignored.
-        ...(step.lateCreate && { create: step.lateCreate as Promise<string>, ignoreChanges: ["create"] }),
+        ...(step.createFollowsState && { ignoreChanges: ["create"] }),
         update,
         // Without the empty line at the end, the steps of existing states would all run again.
         stdin: pulumi.interpolate`${stdin}${pulumi.output(attempt).apply(attemptLine)}\n`,

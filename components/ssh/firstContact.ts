@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import * as pulumi from "@pulumi/pulumi";
+import type * as pulumi from "@pulumi/pulumi";
+import { showStatus } from "../pulumi/status";
 import type { Connection } from "./connection";
 import { OtherHostKey, RefusedLogin } from "./loginFailure";
 import { UnusableKey } from "./loginKey";
@@ -51,7 +52,7 @@ async function retry(client: SshClient, to: Connection, end: number, resource?: 
             if (isFinal || Date.now() >= end) {
                 throw error;
             }
-            pulumi.log.info(`waits for sshd at ${to.host}: ${message}`, resource, undefined, true);
+            showStatus(`waits for sshd at ${to.host}: ${message}`, resource);
         }
     }
 }

@@ -12,7 +12,9 @@ import {
     steps,
     type UndoneStepName,
 } from "../pulumi/steps";
-import type { NewRecord, Records } from "../state/records";
+import type { Attempt } from "../state/hostRecord";
+import type { NewAttempt, NewRecord, Records } from "../state/records";
+import { nextAttempt } from "./attempt";
 import type { ConnectionArgs } from "./connection";
 import { allScripts, hostScripts, installScripts, runAfterFirstLine, runStep } from "./hostScripts";
 import type { HostStep } from "./hostStep";
@@ -46,7 +48,7 @@ export interface StepInputs {
 
 /** A row of the table of steps, with the arguments after its scripts' names, and with what they get on stdin. */
 interface StepCall extends Pick<Step, "create" | "update" | "delete" | "joins"> {
-    updatesOnCreate?: Promise<boolean>;
+    updatesOnCreate?: boolean;
     files?: pulumi.Input<DeliveredFile[]>;
     /** Those that it delivers. */
     scripts?: string[];
@@ -69,9 +71,9 @@ export interface HostArgs {
     /** Gets the records of the host and its steps. Default: it has none. */
     records?: Records;
     /** How often the host has been configured again after `lost: true`. With each time, its steps run again. Default: never */
-    returns?: Promise<number>;
+    returns?: number;
     /** What has existed before this run. Default: nothing. */
-    existing?: Promise<Existing>;
+    existing?: Existing;
     /** Scripts that the host needs. Default: all. */
     scripts?: string[];
     /** Number of times that the host has got a new disk. With each one, its steps run again. Default: none */
@@ -140,15 +142,28 @@ export class Host {
         const args = this.runnerArgs(call);
         // All other steps follow a host's first one, and that follows its record.
         const options = record ? pulumi.mergeOptions(opts, { dependsOn: record }) : opts;
-        const resource = this.runner(this.resourceOf(name, inputs), this.marked(args, call, inputs), options);
+        const own = stepResource(inputs.about ?? this.name, name, inputs.suffix);
+        const predicted = (reportOf: (step: HostStep) => string): StepArgs =>
+            inputs.reported || this.args.rebuilds ? this.predictedArgs(name, inputs, reportOf) : args;
+        // The record is saved before the host's first step, so it cannot have what other steps report.
+        const next = (last?: Attempt): NewAttempt =>
+            nextAttempt(
+                predicted(() => ""),
+                last,
+            );
+        const attempt = step.update ? this.args.records?.addAttempt(this.name, own, next) : undefined;
+        const resource = this.runner(
+            this.resourceOf(name, inputs),
+            { ...this.marked(args, call, inputs), attempt },
+            options,
+        );
         planned?.add({
             host: this.name,
             step: name,
-            name: stepResource(inputs.about ?? this.name, name, inputs.suffix),
+            name: own,
             resource,
             parent: opts.parent,
-            args: (reportOf) =>
-                inputs.reported || this.args.rebuilds ? this.predictedArgs(name, inputs, reportOf) : args,
+            args: predicted,
         });
         return resource;
     }
@@ -160,7 +175,7 @@ export class Host {
 
     /** Registers a step without a script. Its command changes nothing, and runs as the login user whenever it changes. */
     ask(name: HostStepName, command: pulumi.Input<string>, opts: pulumi.CustomResourceOptions): void {
-        this.runner(this.resourceOf(name), this.withLogin({ create: command, update: command, atomic: true }), opts);
+        this.runner(this.resourceOf(name), this.withLogin({ create: command, update: command }), opts);
     }
 
     /** The same host, for steps that try to log in for at least this long. */
@@ -217,7 +232,7 @@ export class Host {
             update: step.update && [step.update, ...args].join(" "),
             delete: step.delete,
             joins: step.joins,
-            updatesOnCreate: step.update && !step.create ? existing?.then(isRunning) : undefined,
+            updatesOnCreate: step.update && !step.create ? existing && isRunning(existing) : undefined,
             files,
             scripts: step.deliversScripts ? (scripts ?? allScripts()) : undefined,
         };
@@ -238,10 +253,8 @@ export class Host {
         ): string | undefined => script && asRoot(start(script), this.elevation);
         const stdin = files ? this.stdinOf(files) : this.noFiles;
         return this.withLogin({
-            create: command(create),
-            ...(updatesOnCreate && {
-                lateCreate: updatesOnCreate.then((isSo) => (isSo ? command(update) : undefined)),
-            }),
+            create: command(updatesOnCreate ? update : create),
+            ...(updatesOnCreate !== undefined && { createFollowsState: true }),
             ...(joins ? { update: hasJoined, once: true } : { update: command(update) }),
             delete: command(last, runStep),
             stdin: scripts ? withScripts(scripts, stdin) : stdin,
@@ -257,9 +270,9 @@ export class Host {
         const counter = (name: string, count?: number): DeliveredFile[] =>
             count ? [listFile(name, [`${count}`])] : [];
         const stdin = pulumi
-            .all([clusterId, files, rebuilds, returns])
-            .apply(([id, known, disks, times]) =>
-                stepInput(id, [...known, ...counter("rebuilds", disks), ...counter("returns", times)]),
+            .all([clusterId, files, rebuilds])
+            .apply(([id, known, disks]) =>
+                stepInput(id, [...known, ...counter("rebuilds", disks), ...counter("returns", returns)]),
             );
         return secretIfAny(stdin, /^cluster\.(?!containerd\b)/);
     }

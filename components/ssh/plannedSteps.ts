@@ -2,7 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { revealed } from "../pulumi/markedSecrets";
 import { resolved } from "../pulumi/resolved";
 import type { StepName } from "../pulumi/steps";
-import { attemptLine } from "./attempt";
+import { attemptIn, attemptLine } from "./attempt";
 import { type Connection, isSameLogin } from "./connection";
 import { HostStep } from "./hostStep";
 import { stepDigest } from "./stepDigest";
@@ -34,6 +34,8 @@ export interface SavedStep {
 
 /** A step that the engine is going to run on its host. */
 export interface DueStep extends Omit<PlannedStep, "args">, Pick<StepArgs, "connection"> {
+    /** Why it is due. "attempt": a failed change is taken back. "unknown": a preview lacks its inputs. "connection": only that differs, or is not known. */
+    change: "new" | "inputs" | "attempt" | "unknown" | "connection";
     /** Its command for an update: in this run, and in the state. */
     update?: string;
     formerUpdate?: string;
@@ -75,35 +77,43 @@ export class PlannedSteps {
         const found = this.all.map(async (planned): Promise<DueStep[]> => {
             const args = planned.args(reportOf);
             const last = saved.get(planned.name);
-            if (!(last ? await runsAgain(planned.resource, args, last) : await (args.lateCreate ?? args.create))) {
+            const change = last ? await changeOf(planned.resource, args, last) : args.create && "new";
+            if (!change) {
                 return [];
             }
             const formerUpdate = revealed(last?.outputs.update) as string | undefined;
-            return [{ ...planned, connection: args.connection, update: await resolved(args.update), formerUpdate }];
+            const update = await resolved(args.update);
+            return [{ ...planned, connection: args.connection, change, update, formerUpdate }];
         });
         return (await Promise.all(found)).flat();
     }
 }
 
-/** An input that a preview does not know counts as changed. */
-async function runsAgain(resource: HostStep, args: StepArgs, { outputs, attempt = 0 }: SavedStep): Promise<boolean> {
+/** Undefined if the step does not run again. */
+async function changeOf(resource: HostStep, args: StepArgs, last: SavedStep): Promise<DueStep["change"] | undefined> {
     if (!args.update || args.once) {
-        return false;
+        return undefined;
     }
-    const [update = "", stdin] = await Promise.all([resolved(args.update), resolved(args.stdin)]);
+    const { outputs, attempt = 0 } = last;
+    const [update, stdin] = await Promise.all([resolved(args.update), resolved(args.stdin ?? "")]);
+    if (update === undefined || stdin === undefined) {
+        return "unknown";
+    }
     if (resource instanceof HostStep) {
         // A preview without the files for the login knows only the address.
         const { host, port } = args.connection as Connection;
         const address = await resolved({ host, port });
-        return revealed(outputs.digest) !== stepDigest(update, stdin ?? "", address ?? {});
+        return revealed(outputs.digest) === stepDigest(update, stdin, address ?? {}) ? undefined : "inputs";
     }
     const to = (await resolved(args.connection)) as Connection | undefined;
     const former = revealed(outputs) as { update?: string; stdin?: string; connection: Connection };
     const forms = [stdin, ...(args.first && stdin ? [withStoredScripts(stdin, args.first.script).stdin] : [])];
-    return !(
-        former.update === update &&
-        forms.some((form) => former.stdin?.startsWith(`${form}${attemptLine(attempt)}`)) &&
-        to !== undefined &&
-        isSameLogin(to, former.connection)
-    );
+    const hasInputs = (more: string): boolean => forms.some((form) => former.stdin?.startsWith(`${form}${more}`));
+    if (former.update !== update || !hasInputs(attemptLine(attemptIn(former.stdin ?? "") ?? 0))) {
+        return "inputs";
+    }
+    if (!hasInputs(attemptLine(attempt))) {
+        return "attempt";
+    }
+    return to && isSameLogin(to, former.connection) ? undefined : "connection";
 }

@@ -6,7 +6,7 @@ import { revealed } from "../pulumi/markedSecrets";
 import { commandType } from "../pulumi/pluginTypes";
 import type { ProgramWork } from "../pulumi/programWork";
 import { resolved } from "../pulumi/resolved";
-import type { Attempt } from "./attempt";
+import type { SavedAttempt } from "../state/records";
 import { type Connection, isSameLogin } from "./connection";
 import { HostRunner } from "./hostRunner";
 import { deliveriesAtOnce, Limiter } from "./loginLimits";
@@ -22,7 +22,7 @@ export interface FirstCommand extends FirstStep, Pick<StepArgs, "connection"> {
     name: string;
     opts: pulumi.CustomResourceOptions;
     /** Undefined if it runs only once. */
-    attempt?: Attempt;
+    attempt?: SavedAttempt;
 }
 
 /**
@@ -96,11 +96,8 @@ export class ScriptDelivery {
      * another login needs none, so its host gets the archive anyway.
      */
     private async hasItsTurn({ attempt, opts }: FirstCommand): Promise<boolean> {
-        if (!attempt) {
-            return this.work.mayFollow([await resolved(opts.dependsOn ?? [])].flat() as pulumi.Resource[]);
-        }
-        const saved = await this.work.saved<{ number: number }>(attempt.record);
-        return saved?.number === (await resolved(attempt.number));
+        const earlier = [await resolved(opts.dependsOn ?? [])].flat() as pulumi.Resource[];
+        return (await this.work.mayFollow(earlier)) && (!attempt || attempt.isSaved());
     }
 
     private async inTurn(login: () => Promise<unknown>): Promise<void> {

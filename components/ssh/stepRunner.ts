@@ -1,4 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
+import type { SavedAttempt } from "../state/records";
 import { HostStep, type HostStepArgs } from "./hostStep";
 import type { Elevation } from "./sudo";
 
@@ -12,10 +13,10 @@ export interface FirstStep {
 }
 
 export interface StepArgs extends HostStepArgs {
-    /** Whether a failure leaves nothing half done. Then a runner need not remember it. Default: no. */
-    atomic?: boolean;
-    /** Takes the place of `create`, and depends on the state. Its change runs nothing. */
-    lateCreate?: Promise<string | undefined>;
+    /** For a `remote.Command` that runs again when it changes. Default: none, as a failure leaves nothing half done. */
+    attempt?: SavedAttempt;
+    /** Whether `create` depends on the state. Its change then runs nothing. Default: no. */
+    createFollowsState?: boolean;
     /** A runner may send the scripts in another way. Default: the step brings none. */
     first?: FirstStep;
 }
@@ -26,5 +27,5 @@ export type LastOutputsOf = (urn: string) => Record<string, unknown> | undefined
 /** Registers the resource of a step (docs/runners.md). */
 export type StepRunner = (name: string, args: StepArgs, opts: pulumi.CustomResourceOptions) => HostStep;
 
-export const pluginRunner: StepRunner = (name, { atomic, first, lateCreate, ...args }, opts) =>
-    new HostStep(name, { ...args, create: lateCreate ?? args.create }, opts);
+export const pluginRunner: StepRunner = (name, { attempt, first, createFollowsState, ...args }, opts) =>
+    new HostStep(name, args, opts);

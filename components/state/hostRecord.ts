@@ -23,6 +23,18 @@ export interface HostRecord {
     lost?: boolean;
     /** How often the host has been configured again after `lost: true`. Default: never. */
     returns?: number;
+    /** Only with `runner: command`: of the steps that run again when they change, by their names without the cluster's. */
+    steps?: Record<string, Attempt>;
+}
+
+/** What the last run was about to do in a step. */
+export interface Attempt {
+    /** Of the step's command and stdin, a secret. */
+    digest: string;
+    /** Increases with each change of the step, also with one that takes a failed change back. */
+    number: number;
+    /** What previews show of its files. */
+    files?: Record<string, string>;
 }
 
 export interface StoredLogin {

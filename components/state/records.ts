@@ -1,11 +1,20 @@
 import * as pulumi from "@pulumi/pulumi";
+import { revealed } from "../pulumi/markedSecrets";
 import { resolved } from "../pulumi/resolved";
+import type { Attempt } from "./hostRecord";
 import { type HostRecord, recordName } from "./hostRecord";
 
 /** The parts of a record that are known only later. */
-type Late = "cluster" | "login" | "returns";
+type Late = "cluster" | "login";
 
 export type NewRecord = Omit<HostRecord, Late> & { [Part in Late]?: pulumi.Input<unknown> };
+
+export type NewAttempt = { [Part in keyof Attempt]: pulumi.Input<Attempt[Part]> };
+
+export interface SavedAttempt {
+    number: pulumi.Input<number>;
+    isSaved(): Promise<boolean>;
+}
 
 export interface RecordsArgs {
     /** Name of the cluster. */
@@ -15,7 +24,9 @@ export interface RecordsArgs {
     /** The keys that the program needs for as long as it has a host to remove. No record is saved before they are known. */
     keys: Promise<pulumi.Resource[]>;
     /** Those of the last run, by their names. */
-    former: Promise<Map<string, HostRecord>>;
+    former: Map<string, HostRecord>;
+    /** Only with a runner that needs attempts: those of the last run, by the names of their steps. */
+    attempts?: Map<string, Attempt>;
 }
 
 /** Registers the records of a run. Their dependencies give the order in which hosts leave. */
@@ -24,6 +35,8 @@ export class Records {
     /** Those of load balancers and etcd members, which nodes need until they have left. */
     private readonly services: pulumi.Stash[] = [];
     private readonly peers: pulumi.Stash[] = [];
+    /** By host and step. */
+    private readonly attempts = new Map<string, Record<string, NewAttempt>>();
 
     constructor(private readonly args: RecordsArgs) {}
 
@@ -36,11 +49,9 @@ export class Records {
         const name = recordName(record);
         const dependsOn = this.args.keys.then((keys) => [...(record.step ? [] : keys), ...this.outlasting(record)]);
         const options = pulumi.mergeOptions(opts, { dependsOn });
-        const stash = new pulumi.Stash(
-            `${this.args.cluster}-${name}`,
-            { input: record },
-            { ...options, hooks: this.hooks },
-        );
+        const hasSteps = this.args.attempts && !record.step && !record.lost;
+        const input = hasSteps ? { ...record, steps: this.args.keys.then(() => this.attemptsOf(record.host)) } : record;
+        const stash = new pulumi.Stash(`${this.args.cluster}-${name}`, { input }, { ...options, hooks: this.hooks });
         this.byName.set(name, stash);
         if (record.step === "peer") {
             this.peers.push(stash);
@@ -48,6 +59,25 @@ export class Records {
             this.services.push(stash);
         }
         return stash;
+    }
+
+    /**
+     * Adds a step's attempt to the record of its host, if the runner needs that.
+     * @returns its number, and whether the engine has saved it: `--target` may leave the record out
+     */
+    addAttempt(host: string, step: string, next: (last?: Attempt) => NewAttempt): SavedAttempt | undefined {
+        if (!this.args.attempts) {
+            return undefined;
+        }
+        const attempt = next(this.args.attempts.get(step));
+        this.attempts.set(host, { ...this.attempts.get(host), [step]: attempt });
+        const isSaved = async (): Promise<boolean> => {
+            const saved = revealed(await resolved(this.byName.get(recordName({ host }))?.input)) as
+                | HostRecord
+                | undefined;
+            return saved?.steps?.[step]?.number === (await resolved(attempt.number));
+        };
+        return { number: attempt.number, isSaved };
     }
 
     /** Whether this run has the record. */
@@ -61,9 +91,17 @@ export class Records {
     }
 
     /** How often a host has been configured again after `lost: true`, including this run. */
-    async returnsOf(host: string, isLost = false): Promise<number> {
-        const former = (await this.args.former).get(recordName({ host }));
+    returnsOf(host: string, isLost = false): number {
+        const former = this.args.former.get(recordName({ host }));
         return (former?.returns ?? 0) + Number(former?.lost === true && !isLost);
+    }
+
+    /** A paused worker has no steps in this run, and keeps what it had. */
+    private attemptsOf(host: string): Record<string, NewAttempt> {
+        const attempts = this.attempts.get(host) ?? this.args.former.get(recordName({ host }))?.steps ?? {};
+        return Object.fromEntries(
+            Object.entries(attempts).map(([step, one]) => [step, { ...one, digest: pulumi.secret(one.digest) }]),
+        );
     }
 
     /** The records that go after this one. The others must still accept a load balancer while it hands its address over. */

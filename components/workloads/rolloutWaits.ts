@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ProgramWork } from "../pulumi/programWork";
+import { showStatus } from "../pulumi/status";
 import { afterWork } from "../pulumi/waiting";
 import { DrainTurns } from "./drainTurns";
 import type { NodeObject } from "./objects";
@@ -55,7 +56,7 @@ export class RolloutWaits {
     private readonly unfinished: Partial<Record<RolloutKind, Promise<Records>>> = {};
     private readonly turns = new DrainTurns((node, others) => {
         const words = `${node} waits until ${others.join(", ")} and the pods from there are back`;
-        void pulumi.log.info(words, this.cluster, undefined, true);
+        showStatus(words, this.cluster);
     });
 
     constructor(

@@ -1,4 +1,4 @@
-# refuse-deletion: always fails. Pulumi runs it first if it deletes a part of the cluster (components/cluster/phases/deletionGuard.ts).
+# refuse-deletion: always fails. Pulumi runs it first if it deletes a part of the cluster (components/cluster/phases/guardDeletion.ts).
 set -euo pipefail
 . "$STEP_LIB/core/say.sh"
 

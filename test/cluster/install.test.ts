@@ -81,9 +81,8 @@ describe("the README's way @long", function () {
         ]) {
             project.useNpm(npm);
             const said = project.runWorkflow(system);
-            assert.match(said, /with 3 masters and 2 workers\. w2 joins\.\n\n(\*\*Warning.*\n\n){2}- /);
-            assert.match(said, /prod-w2\*\* \(worker\) joins the cluster$/m);
-            assert.deepEqual(said.match(/(?<=^- \*\*)[^*]+/gm), ["prod-lb", "prod-w2"]);
+            assert.match(said, /with 3 masters and 2 workers\. w2 joins\.\n/);
+            assert.doesNotMatch(said, /rolling update|wiped/);
         }
     });
 

@@ -19,7 +19,7 @@ describe("CI examples", () => {
         describe(name, () => {
             it("passes a plan that adds a master", () => {
                 const { passes, log } = run({ plan: plan("grow") });
-                assert.match(log, /plan-m6\*\* \(master\) joins/);
+                assert.match(log, / m6 joins\./);
                 assert.ok(passes, log);
             });
 

@@ -35,17 +35,19 @@ for (const runner of ["command", "plugin"] as const) {
         after(() => cluster?.remove());
 
         it("names the master that runs kubeadm init", () => {
-            assert.match(ofCreation, /words-m1\*\* \(master\) runs kubeadm init$/m);
+            assert.match(ofCreation, / m1 runs kubeadm init\. w1, w2 join\.$/m);
         });
 
         it("repeats the warning of a NoExecute taint, and sees that the only master restarts", () => {
             const taints = [{ key: "a", effect: "NoExecute" as const }];
             const workers = config().workers?.map((worker) => ({ ...worker, taints }));
             cluster.configure({ ...config(), workers, kubeadm: { kubeletConfiguration: { maxPods: 99 } } });
+            const said = words();
             assert.match(
-                words(),
-                /a:NoExecute is set.*\*\*Warning:\*\* A new taint with NoExecute deletes all pods on w1, w2.*one master has no API/s,
+                said,
+                /a:NoExecute is set.*\*\*Warning:\*\* A new taint with NoExecute deletes all pods on w1, w2/s,
             );
+            assert.match(said, /^Each of w1, w2 gets new settings.*one master has no API/ms);
         });
 
         it("counts and names a replaced and a deleted resource of the program, beside an updated one", () => {
@@ -59,6 +61,13 @@ for (const runner of ["command", "plugin"] as const) {
             );
         });
 
+        it("does not say that nothing changes if the engine replaces a step", () => {
+            cluster.configure(config());
+            const said = words("--replace", "**::words-w1-node");
+            assert.match(said, /words-w1\*\* \(worker\): .*1 to replace/);
+            assert.doesNotMatch(said, /Nothing changes/);
+        });
+
         it("sees that the login key is missing, which leaves nothing behind", () => {
             cluster.configure(config());
             const key = cluster.hosts.privateKeyFile();
@@ -67,6 +76,7 @@ for (const runner of ["command", "plugin"] as const) {
             const withoutKey = words("--save-plan", saved);
             renameSync(`${key}.away`, key);
             assert.match(withoutKey, /Warning.*does not exist.*Nothing changes, as far as.*lacked the login key/s);
+            assert.doesNotMatch(withoutKey, /gets|restarts|has a new/);
             // A Command refuses a plan that was saved without its connection.
             if (runner === "plugin") {
                 cluster.stack.upOrThrow("--plan", saved);

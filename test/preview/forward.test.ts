@@ -1,5 +1,5 @@
 import { strict as assert } from "node:assert";
-import { readPlan } from "../../cli/checkPlan/plan";
+import { judgePlan } from "../../cli/checkPlan/judgement";
 import { StandInCluster } from "../support/engine/standInCluster";
 
 for (const runner of ["command", "plugin"] as const) {
@@ -19,8 +19,7 @@ for (const runner of ["command", "plugin"] as const) {
 
         it("has its ports in the plan", () => {
             configure();
-            const { resources } = readPlan(cluster.stack.planFile());
-            assert.deepEqual(resources.find(({ name }) => name === "forward-lb-back-ends").ports.new, ["80"]);
+            assert.match(judgePlan(cluster.stack.planFile(), {}).words, /^lb is set up; opens port 80\.$/m);
         });
 
         it("puts a backend on standby for its upgrade", () => {

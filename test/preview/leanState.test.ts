@@ -79,7 +79,7 @@ describe("the state with 'runner: command'", function () {
             containerd: { debug: { level: "warn" } },
         });
         const before = deliveries().length;
-        stack.upOrThrow("--target=**lean-w9-host*");
+        stack.upOrThrow("--target=**lean-w9-host", "--target=**lean-w9-record");
         assert.deepEqual(
             deliveries()
                 .slice(before)

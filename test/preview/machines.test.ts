@@ -99,10 +99,9 @@ describe("machines in the same program", function () {
         change({ allowLossOf: ["lb"] });
         assert.match(cluster.stack.pulumi(["preview"]).output, /w1 would get a new disk .* add w1 to allowLossOf/);
         change({ allowLossOf: ["lb", "w1"] });
-        assert.match(
-            judgePlan(cluster.stack.planFile(), {}).words,
-            /w1: .* not drained, loses its local volumes.*\(load balancer\) is set up again.*\(worker\) is set up again/s,
-        );
+        const { words } = judgePlan(cluster.stack.planFile(), {});
+        assert.match(words, /lb is set up again.*w1 is set up again.*w1: .* not drained, loses its local volumes/s);
+        assert.doesNotMatch(words, /new address/);
         const ran = upFailingAt("21 join").ran + up().ran;
         assert.match(ran, /21 deleted.*21 created.*10 install-load-balancer.*11 forget.*21 prepare.*21 join/s);
         assert.equal(ran.match(/10 back-ends|11 forget/g).length, 2, ran);

@@ -58,7 +58,7 @@ for (const version of formatNames) {
             );
             const planFile = cluster.stack.planFile();
             const { passes, words } = judgePlan(planFile, {});
-            assert.ok(passes && !/leaves the cluster|Record|-record/.test(words), words);
+            assert.ok(passes && !/(?<!or )leaves?\.|wiped|is removed|Record|-record/.test(words), words);
             const plan = operationsOf(planFile);
             assertGolden(`plans/from-${version}.txt`, told(plan));
             const steps = plan.filter(({ type, name }) => stepTypes.includes(type) && !name.endsWith("-hold"));

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { restoreNode } from "../../cli/repair/nodes";
-import { allowExternalTraffic, excludeExternalTraffic } from "../../components/cluster/phases/externalTraffic";
+import { allowExternalTraffic, excludeExternalTraffic } from "../../components/cluster/work/externalTraffic";
 import { placesOf } from "../../components/hostFiles/places";
 import { parseAnswer } from "../../components/hostReport/hostAnswer";
 import { nodeDifferences } from "../../components/hostReport/nodeDifferences";

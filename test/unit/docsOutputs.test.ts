@@ -5,7 +5,7 @@ import { nextSteps, recoveryInWords } from "../../cli/recover/recoveryInWords";
 import { restoreInWords } from "../../cli/recover/restorePlan";
 import type { Survey, Told } from "../../cli/recover/survey";
 import type { HostInState } from "../../cli/stack/clusterInState";
-import { summary } from "../../components/cluster/checks/summary";
+import { summary } from "../../components/cluster/plan/summary";
 import { planCluster } from "../../config/clusterPlan";
 import { smallCluster } from "../support/configs/examples";
 import { codeIn, type Page, pages } from "../support/docs";

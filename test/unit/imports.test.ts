@@ -3,8 +3,9 @@ import { existsSync, globSync, readFileSync } from "node:fs";
 import { dirname, join, normalize } from "node:path";
 import { projectFolder } from "../../toolchain/projectState";
 
-/** It has the order of a run, and so stands above the checks and the phases, unlike the rest of its folder. */
-const list = "components/cluster/cluster.ts";
+/** These use the phases, and so stand above them, unlike the rest of their folder. */
+const list = "the component and its order";
+const aboveThePhases = /^components\/cluster\/(cluster|clusterOutputs|order)\.ts$/;
 
 /** Folders of the program. A file imports only from its own folder and from folders on lower lines. */
 const order = [
@@ -12,7 +13,9 @@ const order = [
     ["components"],
     [list],
     ["components/cluster/phases"],
-    ["components/cluster/checks"],
+    ["components/cluster/work"],
+    ["components/cluster/run.ts"],
+    ["components/cluster/plan"],
     ["components/cluster"],
     ["components/hostReport"],
     ["components/loadBalancer", "components/etcd", "components/addons", "components/adoption"],
@@ -48,7 +51,8 @@ describe("imports", () => {
         })),
     );
     const line = (folder: string) => order.findIndex((folders) => folders.includes(folder));
-    const placeOf = (file: string) => (file === list ? list : dirname(file));
+    const placeOf = (file: string) =>
+        aboveThePhases.test(file) ? list : order.flat().includes(file) ? file : dirname(file);
     const folderOf = ({ file, from }: Import) => {
         const target = normalize(join(dirname(file), from));
         return files.includes(`${target}.ts`) ? placeOf(`${target}.ts`) : target;

@@ -4,6 +4,7 @@ import { stepInput } from "../../hostFiles/delivery";
 import { drainSettings } from "../../hostFiles/drainSettings";
 import { revealed } from "../../pulumi/markedSecrets";
 import { resolved } from "../../pulumi/resolved";
+import { showStatus } from "../../pulumi/status";
 import { type Role, steps } from "../../pulumi/steps";
 import { type Failure, mayBeLost } from "../../ssh/failure";
 import { allScripts, hostScripts, unpackAndRun } from "../../ssh/hostScripts";
@@ -11,6 +12,7 @@ import { hostsAtOnce, Limiter } from "../../ssh/loginLimits";
 import { runOnHosts } from "../../ssh/runOnHosts";
 import { type HostRecord, recordName } from "../../state/hostRecord";
 import type { Run } from "../run";
+import { createKeys } from "./createKeys";
 
 /** The script that takes a host out of a cluster that stays, and the one that wipes it. */
 const scriptsOfRole: Record<Role, { leave?: string; wipe: string }> = {
@@ -41,16 +43,20 @@ class Departures {
     private readonly begun = new Map<string, Promise<void>>();
     private lastTurn = Promise.resolve();
     private readonly atOnce = new Limiter(hostsAtOnce);
+    private readonly listed: Set<string>;
 
-    constructor(private readonly run: Run) {}
+    constructor(private readonly run: Run) {
+        this.listed = listedNames(run.plan);
+    }
 
-    /** The deletion guard goes before all records, and only with the whole cluster (deletionGuard.ts). */
+    /** The deletion guard goes before all records, and only with the whole cluster (guardDeletion.ts). */
     beforeGuardGoes(): void {
         this.isDestroyed = true;
     }
 
     async beforeDelete(record: HostRecord, id: string, urn: string): Promise<void> {
-        if (await this.isLost(record)) {
+        await this.run.checked;
+        if (this.isLost(record)) {
             return;
         }
         const intent = await this.intentOf(record, id);
@@ -80,7 +86,7 @@ class Departures {
 
     /** @throws Error unless this run proves what the user wants */
     private async intentOf(record: HostRecord, id: string): Promise<Intent> {
-        const { records, plan, firstMaster, mayRemove, checked } = this.run;
+        const { records, plan, firstMaster, mayRemove } = this.run;
         const name = recordName(record);
         const present = await records.idOf(name);
         if (present !== "" && present !== id) {
@@ -92,7 +98,7 @@ class Departures {
             );
         }
         // Only a destroy deletes what the program has registered. A cluster that was never completed has no guard.
-        const isGuarded = (await checked).previous.steps.some((step) => step.name === "deletion-guard");
+        const isGuarded = this.run.previous.outputs.has("deletion-guard");
         if (this.isDestroyed || (present !== "" && (!isGuarded || record.step))) {
             if (plan.protect) {
                 throw new Error(
@@ -115,10 +121,10 @@ class Departures {
         return "removal";
     }
 
-    private async isLost({ host, lost }: HostRecord): Promise<boolean> {
-        const { plan, checked } = this.run;
-        const former = (await checked).previous.records.get(recordName({ host }));
-        const isHostLost = listedNames(plan).has(host)
+    private isLost({ host, lost }: HostRecord): boolean {
+        const { plan, previous } = this.run;
+        const former = previous.records.get(recordName({ host }));
+        const isHostLost = this.listed.has(host)
             ? [...plan.lost, ...plan.lostLoadBalancers].some(({ name }) => name === host)
             : former?.lost === true;
         return lost === true || isHostLost;
@@ -127,7 +133,7 @@ class Departures {
     private scriptsFor({ host, role, step, args = [] }: HostRecord, intent: Intent): string[] {
         if (step) {
             // The wipe of a host undoes its steps, but hands no address over.
-            const isDue = intent === "removal" && (step === "virtual-ip" || listedNames(this.run.plan).has(host));
+            const isDue = intent === "removal" && (step === "virtual-ip" || this.listed.has(host));
             return isDue ? [[steps[step].undo, ...args].join(" ")] : [];
         }
         // Without the others, a member would wait for a quorum in vain.
@@ -137,15 +143,16 @@ class Departures {
 
     /** The host may have any release's scripts, or none. So they come along. */
     private async runScripts({ host, login }: HostRecord, scripts: string[], ifLost: string): Promise<void> {
-        const { plan, cluster: component, firstMaster, trustedCas } = this.run;
+        const { plan, cluster: component, firstMaster } = this.run;
         // For hosts/lib/core/consent.sh. An adoption may have failed before it has read the CA.
-        const content = (await resolved(trustedCas)) ?? "";
+        const content = (await resolved(this.run.of(createKeys).pki.clusterFile.content)) ?? "";
         const cas = { path: "/run/kubeadm-ha/cas-of-run.crt", mode: "0644", content };
         const input = stepInput(await resolved(firstMaster.id.result), [cas, drainSettings(plan.drain)]);
         const stdin = `${await hostScripts(allScripts())}\n${input}`;
         const say = (line: string): void =>
             void pulumi.log.info(line, component, 0, / is running \(\d+ s\)/.test(line));
         for (const script of scripts) {
+            showStatus(`${host} runs the step ${script.split(" ")[0]}`, component);
             const command = unpackAndRun(`${script} --confirmed=${host}`);
             const [outcome] = await runOnHosts([{ ...login, command, stdin }], { say });
             if ("failed" in outcome) {

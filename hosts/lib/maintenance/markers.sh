@@ -52,5 +52,5 @@ note_round() {
 # skip_round [GENERATION]: a host that joins takes no part in the round that the configuration names.
 skip_round() { [ -z "${1:-}" ] || note_round "$1" joined; }
 
-# For components/cluster/phases/maintenanceProgress.ts.
+# For components/cluster/maintenanceProgress.ts.
 report_round() { [ ! -e "$last_round" ] || cat "$last_round"; }

@@ -5,7 +5,7 @@ import { promisify } from "node:util";
 import { PersistentVolumeClaim } from "@pulumi/kubernetes/core/v1/persistentVolumeClaim";
 import * as pulumi from "@pulumi/pulumi";
 import { Addons } from "../../../components/addons/addons";
-import { lastResourceOutputs } from "../../../components/pulumi/lastOutputs";
+import { stateAtOnce } from "../../../components/pulumi/stateAtOnce";
 import { parseUrn } from "../../../components/pulumi/urn";
 import { AnyMaster } from "../../../components/ssh/anyMaster";
 import type { ClusterPlan } from "../../../config/clusterPlan";
@@ -18,12 +18,10 @@ class LocalMaster extends AnyMaster {
     }
 }
 
-const inState = lastResourceOutputs().then((state) =>
-    Object.entries(state)
-        .map(([urn, resource]) => ({ ...parseUrn(urn), urn, outputs: resource?.outputs ?? {} }))
-        .filter(({ name }) => name.startsWith("c-addons"))
-        .map((one) => ({ ...one, name: one.name.replace("c-addons-", "") })),
-);
+const inState = Object.entries(stateAtOnce())
+    .map(([urn, resource]) => ({ ...parseUrn(urn), urn, outputs: resource?.outputs ?? {} }))
+    .filter(({ name }) => name.startsWith("c-addons"))
+    .map((one) => ({ ...one, name: one.name.replace("c-addons-", "") }));
 const cluster = new pulumi.Stash("cluster", { input: true });
 const app = { name: process.env.ADDON ?? "app", manifest: "app.yaml" };
 const others = JSON.parse(readFileSync("others.json", "utf8"), (key, value) =>
@@ -34,7 +32,7 @@ const addons = new Addons(
     "c-addons",
     {
         plan: plan as ClusterPlan,
-        checked: inState.then((addons) => ({ previous: { addons } })),
+        previous: { addons: inState },
         anyMaster: new LocalMaster([], { login: () => assertNoLogin() }),
         kubeconfig: readFileSync(process.env.KUBECONFIG as string, "utf8"),
         wholeCluster: cluster,

@@ -12,7 +12,6 @@ interface Step {
 
 interface State {
     parent?: string;
-    dependencies?: string[];
     retainOnDelete?: boolean;
     inputs?: { update?: unknown; files?: Record<string, string>; input?: { lost?: boolean } };
 }
@@ -56,12 +55,9 @@ export function reducedPlan(planFile: string): string {
 function reduced(state: State | undefined, changed: string[], text: string): State | undefined {
     const update = state?.inputs?.update;
     const maintains = typeof update === "string" && update.includes(" maintain ");
-    const ofMasters = state?.dependencies?.filter((urn) => /JoiningMaster.*-(stage|node)$/.test(urn));
-    const isOfMaster = state?.parent?.includes("JoiningMaster");
     return (
         state && {
             parent: state.parent,
-            dependencies: maintains && isOfMaster && text === "old" ? ofMasters?.sort() : undefined,
             retainOnDelete: state.retainOnDelete,
             inputs: {
                 ...(maintains && { update }),

@@ -1,9 +1,12 @@
 import { execFileSync } from "node:child_process";
+import { mock } from "node:test";
 import * as pulumi from "@pulumi/pulumi";
 import * as settings from "@pulumi/pulumi/runtime/settings";
 import { KubeadmCluster, type KubeadmClusterArgs } from "../../../components/cluster/cluster";
 import { deliver } from "../../../components/hostFiles/delivery";
+import { revealed } from "../../../components/pulumi/markedSecrets";
 import { traceErrorsOnly } from "../../../components/pulumi/stackTraces";
+import { knownStates, type ResourceOutputs } from "../../../components/pulumi/state";
 import { testCa } from "../pki/testCa";
 
 /** Registered resource as the engine receives it. Secrets are wrapped and marked. */
@@ -36,6 +39,17 @@ const { waitForRPCs } = settings as unknown as { waitForRPCs(): Promise<void> };
 
 let latest: Registered[] = [];
 let components: KubeadmCluster[] = [];
+/** By the URNs of the mocks, which have only the type of a resource's nearest parent. */
+let saved = new Map<string, { urn: string; outputs: Record<string, unknown> }>();
+
+type Outputs = Record<string, object | undefined>;
+type Cluster = [name: string, args: KubeadmClusterArgs, opts?: pulumi.ComponentResourceOptions];
+
+/** The state after the last call of `register`, as if all of its steps had succeeded. */
+export function registeredState(): ResourceOutputs {
+    const entries = [...saved.values()].map(({ urn, outputs }) => [urn, { outputs: revealed(outputs) }]);
+    return structuredClone(Object.fromEntries(entries));
+}
 
 /** Clusters from the last call of `register` that has succeeded. */
 export function registeredClusters(): KubeadmCluster[] {
@@ -48,32 +62,50 @@ export function registered(): Registered[] {
 }
 
 /** Registers a cluster with mocks instead of the engine and plugins, and returns the registered resources. */
-export function register(...clusters: [string, KubeadmClusterArgs][]): Promise<Registered[]> {
+export function register(...clusters: Cluster[]): Promise<Registered[]> {
     return registerWith({}, ...clusters);
 }
 
 /** Does the same. @param outputs replace those that the mocks make up, by the name of their resource */
-export async function registerWith(
-    outputs: Record<string, object | undefined>,
-    ...clusters: [string, KubeadmClusterArgs][]
-): Promise<Registered[]> {
+export function registerWith(outputs: Outputs, ...clusters: Cluster[]): Promise<Registered[]> {
+    return quietly(() => registerAll(clusters, outputs));
+}
+
+/** Does the same after a run that has left this state. */
+export function registerAfter(state: ResourceOutputs, cluster: Cluster, outputs: Outputs = {}): Promise<Registered[]> {
+    return quietly(() => registerAll([cluster], outputs, state));
+}
+
+async function quietly(work: () => Promise<Registered[]>): Promise<Registered[]> {
     const { log } = console;
     const { prepareStackTrace } = Error;
     console.log = () => {}; // each cluster prints its summary
     traceErrorsOnly(); // the SDK's traces take half of the time
     try {
-        return await registerAll(clusters, outputs);
+        return await work();
     } finally {
         console.log = log;
         Error.prepareStackTrace = prepareStackTrace;
     }
 }
 
-async function registerAll(
-    clusters: [string, KubeadmClusterArgs][],
-    outputs: Record<string, object | undefined>,
-): Promise<Registered[]> {
+/** On mocks, `stateAtOnce` returns an empty state. So it alone gets an engine that has answered already. */
+function withState<Result>(state: ResourceOutputs, construct: () => Result): Result {
+    const [engine, monitor] = [{}, settings.getMonitor()];
+    knownStates.set(engine, state);
+    const replaced = mock.method(require("@pulumi/pulumi/runtime/settings"), "getMonitor", () =>
+        new Error("caller").stack?.includes("stateAtOnce") ? engine : monitor,
+    );
+    try {
+        return construct();
+    } finally {
+        replaced.mock.restore();
+    }
+}
+
+async function registerAll(clusters: Cluster[], outputs: Outputs, state?: ResourceOutputs): Promise<Registered[]> {
     latest = [];
+    saved = new Map();
     await pulumi.runtime.setMocks({
         call: () => ({}),
         newResource: ({ type, name, inputs }) => {
@@ -93,7 +125,10 @@ async function registerAll(
         },
     });
     const options = rememberOptions();
-    components = clusters.map(([name, args]) => new KubeadmCluster(name, { sshPrivateKey: privateKey, ...args }));
+    rememberState();
+    const construct = (): KubeadmCluster[] =>
+        clusters.map(([name, args, opts]) => new KubeadmCluster(name, { sshPrivateKey: privateKey, ...args }, opts));
+    components = state ? withState(state, construct) : construct();
     const kubeconfigs = components.map(({ kubeconfig }) => kubeconfig);
     await Promise.all(kubeconfigs.map((output) => new Promise((resolve) => output.apply(resolve))));
     // Registrations that depend on outputs of others arrive in later turns of the event loop.
@@ -136,6 +171,27 @@ function rememberOptions(): Map<string, Options> {
         register(request, ...rest);
     };
     return options;
+}
+
+/** Fills `saved`. The mocks keep no outputs of components. */
+function rememberState(): void {
+    // biome-ignore lint/suspicious/noExplicitAny: the SDK does not declare its mock monitor
+    const monitor = settings.getMonitor() as any;
+    const [register, finish] = [monitor.registerResource.bind(monitor), monitor.registerResourceOutputs.bind(monitor)];
+    const own = saved;
+    monitor.registerResource = (request: RegisterRequest, answer) =>
+        register(request, (error, response) => {
+            if (response) {
+                const parent = own.get(request.getParent())?.urn.split("::").slice(0, 3).join("::");
+                const urn = parent ? `${parent}$${request.getType()}::${request.getName()}` : response.getUrn();
+                own.set(response.getUrn(), { urn, outputs: response.getObject().toJavaScript() });
+            }
+            answer(error, response);
+        });
+    monitor.registerResourceOutputs = (request, answer) => {
+        Object.assign(own.get(request.getUrn()) ?? {}, { outputs: request.getOutputs().toJavaScript() });
+        finish(request, answer);
+    };
 }
 
 interface RegisterRequest {

@@ -62,7 +62,7 @@ export async function registerAddons(
         "c-addons",
         {
             plan: planCluster(smallCluster({ network: { cni: "none" }, addons })),
-            checked: Promise.resolve({ previous: { addons: previous } }),
+            previous: { addons: previous },
             anyMaster,
             kubeconfig: "",
             wholeCluster: before,

@@ -75,7 +75,7 @@ describe("CI check of a plan", () => {
 
     it("begins with the preview's summary, and names resources only on request", () => {
         const { words } = judgePlan(planOf("grow"), {});
-        assert.match(words, /^### Plan of plan\n\nKubernetes 1\.37\.2 at .* m6 joins\.\n\n- /);
+        assert.match(words, /^### Plan of plan\n\nKubernetes 1\.37\.2 at .* m6 joins\.\n\nlb reloads nginx/);
         assert.doesNotMatch(words, /record|stage|back-ends/);
         assert.match(judgePlan(planOf("grow"), { resources: true }).words, /^ {2}- create host, join/m);
     });
@@ -83,36 +83,6 @@ describe("CI check of a plan", () => {
     it("counts as the engine does", () => {
         const plan = JSON.stringify({ steps: [step("create", "join")], changeSummary: { create: 66, same: 1 } });
         assert.match(judgePlan(plan, {}).words, /^Resources: 66 to create, 1 unchanged$/m);
-    });
-
-    it("says what happens to a host", () => {
-        const encrypts = (cluster) => ({ op: "create", urn: urn("command:remote:Command", `${cluster}-encryption`) });
-        for (const [expected, ...steps] of [
-            [/\) only gets new scripts$/m, step("update", "host")],
-            [/\) is drained, and stays cordoned$/m, step("update", "host"), step("create", "drain")],
-            [/one master has no API/, step("update", "node"), encrypts("prod")],
-            [/\) is uncordoned$/m, step("delete", "drain-undo")],
-            [/\) gets other encryption keys, and restarts its control plane/, step("update", "node"), encrypts("prod")],
-            [/\) is compared with the configuration/, step("update", "node"), encrypts("prod-eu")],
-            [
-                /\) is adopted; is drained and gets a new containerd/,
-                { op: "create", urn: parent },
-                { op: "create", urn: urn("kubeadm:index:Adoption$command:remote:Command", "prod-m1-inspect") },
-                step("create", "containerd"),
-            ],
-            [
-                /\) restarts its API server with other etcd members$/m,
-                step("update", "check-etcd"),
-                {
-                    op: "update",
-                    urn: urn("kubeadm:index:ExternalEtcd$command:remote:Command", "prod-m1-etcd-endpoints"),
-                    oldState: { inputs: { files: { endpoints: "e1" } } },
-                    newState: { inputs: { files: { endpoints: "e1 e2" } } },
-                },
-            ],
-        ]) {
-            assert.match(judge(...steps).words, expected);
-        }
     });
 
     it("refuses the rest of an interrupted removal of a master", () => {
@@ -140,10 +110,6 @@ describe("CI check of a plan", () => {
             ...step("update", "node", version(old)),
             newState: { parent, ...version(next) },
         });
-        assert.match(
-            judge(from("1.35.4", "1.36.3")).words,
-            /prod-m1\*\* \(master\) goes from Kubernetes 1\.35\.4 to 1\.36\.3/,
-        );
         assert.ok(judge(from("1.35.4", "1.36.3")).passes);
         assert.ok(judge(from("1.36.3", "1.36.10")).passes);
         assert.match(judge(from("1.34.1", "1.36.3")).words, /one minor version at a time; upgrade to 1\.35 first/);
@@ -185,7 +151,7 @@ describe("CI check of a plan", () => {
         const joins = { op: "create", urn: urn("command:remote:Command", "prod-m1-join"), newState: {} };
         assert.match(
             judge(...ofHost("delete"), step("delete", "join"), joins).words,
-            /\(worker\) joins[\s\S]*Refused[\s\S]*m1 leaves/,
+            /\(worker\): 1 to create[\s\S]*Refused[\s\S]*m1 leaves/,
         );
     });
 
@@ -293,16 +259,5 @@ describe("CI check of a plan", () => {
             assert.equal(wrong.status, 1);
             assert.match(wrong.stderr, /--allow-removing-master'[\s\S]*Usage: npm run check-plan/);
         });
-    });
-
-    it("names a rolling update that a remote.Command tries again", () => {
-        const state = (update) => ({ parent, inputs: { update } });
-        const retry = {
-            ...step("update", "node"),
-            oldState: state("a"),
-            newState: state("b"),
-            diffReasons: ["update"],
-        };
-        assert.match(JSON.stringify(judge(retry)), /rolling update/);
     });
 });

@@ -1,5 +1,6 @@
 import { strict as assert } from "node:assert";
 import { judgePlan } from "../../../cli/checkPlan/judgement";
+import { nothingChanges } from "../../../components/cluster/plan/nothingChanges";
 
 // The forms are those of pkg/backend/display/json.go in Pulumi 3.279. test/preview/ciWords.test.ts has the engine make them.
 const outside = (type: string, name: string): string => `urn:pulumi:prod::kubeadm-ha::${type}::${name}`;
@@ -118,17 +119,6 @@ describe("check-plan's description", () => {
         );
     });
 
-    it("names the ports that a load balancer opens and closes", () => {
-        const parent = inside("kubeadm:index:LoadBalancer", "prod-lb");
-        const urn = inside("kubeadm:index:LoadBalancer$command:remote:Command", "prod-lb-back-ends");
-        const state = (ports) => ({ parent, inputs: { update: `/usr/local/lib/kubeadm-ha/step back-ends${ports}` } });
-        const changed = (old, next) => wordsOf([{ op: "update", urn, oldState: state(old), newState: state(next) }]);
-        assert.match(changed(" 80 8080", " 80 443"), /settings; opens port 443; closes port 8080$/m);
-        assert.match(changed(" 80", ""), /settings; closes port 80$/m);
-        assert.match(wordsOf([step("create", urn, state(" 80"))]), /is set up; opens port 80$/m);
-        assert.match(wordsOf([step("delete", urn, state(" 80"))]), /nothing runs on it$/m);
-    });
-
     it("names what goes with a host, but not its steps", () => {
         const parent = inside(master, "prod-m1");
         const words = wordsOf([
@@ -137,7 +127,23 @@ describe("check-plan's description", () => {
             step("delete", inside(`${master}$kubeadm-ha:index:HostStep`, "prod-m1-host"), { parent }),
             step("delete", inside(`${master}$hcloud:index/volume:Volume`, "data"), { parent }),
         ]);
-        assert.match(words, /\(master\) leaves the cluster.*\n {2}- deletes Volume data\n\n/);
+        assert.match(words, /\(master\): 4 to delete\n {2}- deletes Volume data\n\n/);
+    });
+
+    it("finds the changed files of a Command in its host's record", () => {
+        const parent = inside(master, "prod-m1");
+        const record = (text: string): object => ({
+            parent,
+            inputs: {
+                input: { host: "m1", steps: { "m1-host": { files: { "/etc/join.yaml": text, "/etc/same": "" } } } },
+            },
+        });
+        const steps = [
+            { ...step("update", inside(`${master}$${stash}`, "prod-m1-record"), record("a")), newState: record("b") },
+            step("update", inside(`${master}$command:remote:Command`, "prod-m1-host"), { parent }),
+        ];
+        const { words } = judgePlan(JSON.stringify({ steps, changeSummary: {} }), { resources: true });
+        assert.match(words, /^ {2}- update host \(join\.yaml\)$/m);
     });
 
     for (const type of ["command:remote:Command", "kubeadm-ha:index:HostStep"]) {
@@ -146,43 +152,16 @@ describe("check-plan's description", () => {
             { parent: inside(master, name) },
         ];
 
-        it(`takes the master that runs kubeadm init from its record, with ${type}`, () => {
-            const masters = ["prod-m1", "prod-m2"].map((name) => step("create", inside(master, name)));
-            const record = step("create", inside(`kubeadm:index:FirstMaster$${stash}`, "prod-init-host"), {
-                inputs: { input: "m2" },
-            });
-            const found = step("create", inside(`kubeadm:index:FirstMaster$${type}`, "prod-first-master-found"));
-            const recovered = step("create", inside(stash, "prod-recovered-done"));
-            assert.match(wordsOf([...masters, record, found]), /m1.* joins the cluster\n.*m2.* runs kubeadm init\n/);
-            assert.doesNotMatch(wordsOf([...masters, record]), /kubeadm init/);
-            assert.doesNotMatch(wordsOf([...masters, record, found, recovered]), /kubeadm init/);
-        });
-
-        it(`speaks of an outage only if there is no second master, with ${type}`, () => {
-            const restarts = (name: string, ...after: string[]): object => {
-                const [urn, state] = ofMaster(name, "node");
-                const dependencies = [name, ...after].map((one) => ofMaster(one, "stage")[0]);
-                return {
-                    ...step("update", urn, { ...state, dependencies }),
-                    newState: { ...state, inputs: { update: "other" } },
-                };
-            };
-            const outage = /one master has no API/;
-            assert.match(wordsOf([restarts("prod-m1")]), outage);
-            assert.match(wordsOf([restarts("prod-m1"), step("create", inside(master, "prod-m2"))]), outage);
-            assert.doesNotMatch(wordsOf([restarts("prod-m1", "prod-m1-b")]), outage);
-            assert.doesNotMatch(wordsOf([restarts("prod-m1"), restarts("prod-m2")]), outage);
-            assert.doesNotMatch(wordsOf([step("update", ...ofMaster("prod-m1", "node"))]), outage);
-        });
-
-        it(`does not take another way to become root for new settings, with ${type}`, () => {
-            const [urn, state] = ofMaster("prod-m1", "node");
-            const planOf = (before: string, after: string): string => {
-                const [oldState, newState] = [before, after].map((update) => ({ ...state, inputs: { update } }));
-                return wordsOf([{ op: "update", urn, oldState, newState }]);
-            };
-            assert.doesNotMatch(planOf("/lib/step maintain a", "sudo -n /lib/step maintain a"), /gets new settings/);
-            assert.match(planOf("/lib/step maintain a", "sudo -n /lib/step maintain b"), /gets new settings/);
+        it(`leaves the hosts to the preview, unless the engine does what that cannot know, with ${type}`, () => {
+            const idle = [said("info", nothingChanges, cluster())];
+            const [updated, replaced] = ["update", "replace"].map((op) => step(op, ...ofMaster("prod-m1", "node")));
+            assert.doesNotMatch(wordsOf([updated]), /prod-m1|Nothing changes/);
+            assert.match(wordsOf([replaced]), /prod-m1\*\* \(master\): 1 to replace/);
+            for (const one of [updated, replaced]) {
+                assert.match(wordsOf([one], idle), /prod-m1\*\* \(master\): 1 to/);
+                assert.doesNotMatch(wordsOf([one], idle), /Nothing changes/);
+            }
+            assert.deepEqual(wordsOf([], idle).match(/Nothing changes.*/g), ["Nothing changes."]);
         });
 
         it(`does not take a login key that CI lacks for a change of the hosts, with ${type}`, () => {
@@ -191,8 +170,11 @@ describe("check-plan's description", () => {
                 ...["host", "node"].map((kind) => step("update", ...ofMaster("prod-m1", kind))),
             ];
             const lacks = { ...step("update", cluster()), newState: { inputs: { missingLogin: "unknown" } } };
-            assert.match(wordsOf([lacks, ...steps]), /Nothing changes, as far as[\s\S]*lacked the login key/);
-            assert.match(wordsOf(steps), /has a new address or login/);
+            const idle = [said("info", nothingChanges, cluster())];
+            assert.match(wordsOf([lacks, ...steps], idle), /Nothing changes, as far as[\s\S]*lacked the login key/);
+            assert.doesNotMatch(wordsOf([lacks, ...steps]), /Nothing changes/);
+            const replaced = step("replace", ...ofMaster("prod-m1", "stage"));
+            assert.doesNotMatch(wordsOf([lacks, ...steps, replaced], idle), /Nothing changes/);
         });
     }
 });

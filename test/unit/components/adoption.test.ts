@@ -1,8 +1,8 @@
 import { strict as assert } from "node:assert";
 import { availabilityWarnings } from "../../../components/adoption/availability";
 import { broughtKeys } from "../../../components/adoption/broughtKeys";
-import { dueRollouts } from "../../../components/cluster/phases/dueRollouts";
 import { previousCluster } from "../../../components/cluster/previousCluster";
+import { dueRollouts } from "../../../components/cluster/work/dueRollouts";
 import { encryptionConfiguration } from "../../../components/hostFiles/encryptionConfiguration";
 import { planCluster } from "../../../config/clusterPlan";
 import { pairCluster, smallCluster } from "../../support/configs/examples";

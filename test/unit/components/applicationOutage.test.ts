@@ -1,5 +1,5 @@
 import { strict as assert } from "node:assert";
-import { applicationOutages } from "../../../components/cluster/phases/applicationOutage";
+import { applicationOutages } from "../../../components/cluster/plan/applicationOutage";
 import { planCluster } from "../../../config/clusterPlan";
 import { smallCluster } from "../../support/configs/examples";
 

@@ -1,5 +1,5 @@
 import { strict as assert } from "node:assert";
-import { findingsOf, waitForChangedHosts } from "../../../components/cluster/phases/checkLast";
+import { findingsOf, waitForChangedHosts } from "../../../components/cluster/phases/waitForChangedHosts";
 import { HostRunner, NotReached } from "../../../components/ssh/hostRunner";
 import { UnusableKey } from "../../../components/ssh/loginKey";
 import { planCluster } from "../../../config/clusterPlan";
@@ -53,7 +53,7 @@ describe("the last check of a run", () => {
         const login = (host: string) => ({ connection: { host }, elevation: { how: "root" } });
         const recorded = { hosts: [{ name: "w3", steps, isExcluded }], mustWork, record: { isRecorded } };
         const inputs = { access: { login } };
-        const done = waitForChangedHosts({ plan, inputs, checked: { previous } }, { recorded });
+        const done = waitForChangedHosts({ plan, inputs, previous, of: () => ({ recorded }) });
         return done.finally(() => Object.assign(console, { log: original.log, warn: original.warn }));
     }
 

@@ -1,6 +1,6 @@
 import { strict as assert } from "node:assert";
-import type { ChangedHost } from "../../../components/cluster/phases/changedHosts";
-import { dueRollouts } from "../../../components/cluster/phases/dueRollouts";
+import type { ChangedHost } from "../../../components/cluster/work/changedHosts";
+import { dueRollouts } from "../../../components/cluster/work/dueRollouts";
 import { checkpointDigest } from "../../../components/hostFiles/checkpointSettings";
 import { planCluster } from "../../../config/clusterPlan";
 import type { ClusterConfig } from "../../../config/schema/cluster";

@@ -1,5 +1,5 @@
 import { strict as assert } from "node:assert";
-import { volumeRefusal } from "../../../components/cluster/phases/localVolumes";
+import { volumeRefusal } from "../../../components/cluster/phases/checkLocalVolumes";
 import {
     footprintOf,
     isGivenUp,

@@ -1,31 +1,20 @@
 import { strict as assert } from "node:assert";
-import { joinsBeforeEncryption } from "../../../components/cluster/encryptionRollout";
-import { previousCluster } from "../../../components/cluster/previousCluster";
-import type { LastState, Run } from "../../../components/cluster/run";
 import { clusterType } from "../../../components/pulumi/clusterTypes";
 import { nameInUrn } from "../../../components/pulumi/nameInUrn";
-import type { HostStep } from "../../../components/ssh/hostStep";
-import { planCluster } from "../../../config/clusterPlan";
+import type { ResourceOutputs } from "../../../components/pulumi/state";
 import type { ClusterConfig } from "../../../config/schema/cluster";
 import { smallCluster } from "../../support/configs/examples";
-import { register } from "../../support/engine/register";
-import { previousWith } from "../../support/previousState";
+import { registerAfter } from "../../support/engine/register";
+import { stateOf } from "../../support/previousState";
 import { recoveredFacts, recoveredSecrets } from "../../support/recoveredCluster";
 
 describe("the step that encrypts data again", () => {
     const all = ["c-m1-join", "c-m2-join", "c-m3-join"];
 
-    async function registeredJoins(more: object = {}): Promise<string[]> {
-        const resources = await register(["c", { ...smallCluster({ encryption: {} }), ...more }]);
+    async function registeredJoins(more: object = {}, state: ResourceOutputs = {}): Promise<string[]> {
+        const resources = await registerAfter(state, ["c", { ...smallCluster({ encryption: {} }), ...more }]);
         const { dependencies } = resources.find(({ name }) => name === "c-encryption");
         return dependencies.map(nameInUrn).filter((name) => name.endsWith("-join"));
-    }
-
-    function joinsAfter(last: Partial<LastState>, settings: Partial<ClusterConfig> = {}): Promise<unknown[]> {
-        const state = { previous: previousCluster({}, "c"), ...last };
-        const run = { plan: planCluster(smallCluster(settings)), afterChecks: async (work) => work(state) };
-        const joins = all as unknown as HostStep[];
-        return Promise.all(joinsBeforeEncryption(run as unknown as Run, joins, joins[0]));
     }
 
     it("runs beside the joins of the other masters in the first run of a new cluster", async () => {
@@ -43,13 +32,18 @@ describe("the step that encrypts data again", () => {
         network: { cni: "none" },
     };
     const withoutSteps = { [`urn:pulumi:s::p::${clusterType}::c`]: { outputs: { endpoint: "192.0.2.10:6443" } } };
-    const cases: Record<string, Parameters<typeof joinsAfter>> = {
-        "in a running cluster": [{ previous: previousWith(["m1"]) }],
-        "after an interrupted creation": [{ previous: previousWith([], { "m1-host": {} }) }],
-        "after all masters were lost": [{ previous: previousCluster(withoutSteps, "c") }],
-        "in an adoption": [{}, adopting],
+    const cases: Record<string, Parameters<typeof registeredJoins>> = {
+        "in a running cluster": [{}, stateOf("c", ["m1"])],
+        "after an interrupted creation": [{}, stateOf("c", [], { "m1-host": {} })],
+        "after all masters were lost": [{}, withoutSteps],
     };
     for (const [when, args] of Object.entries(cases)) {
-        it(`waits for all masters ${when}`, async () => assert.deepEqual(await joinsAfter(...args), all));
+        it(`waits for all masters ${when}`, async () => assert.deepEqual(await registeredJoins(...args), all));
     }
+
+    it("does not run in an adoption, whose masters may have other keys", async () => {
+        const resources = await registerAfter({}, ["c", smallCluster(adopting)]);
+        assert.ok(!resources.some(({ name }) => name === "c-encryption"));
+        await assert.rejects(registeredJoins(adopting), /encryption: cannot be combined with adopt: true/);
+    });
 });

@@ -1,6 +1,6 @@
 import { strict as assert } from "node:assert";
 import * as pulumi from "@pulumi/pulumi";
-import { stepsNotExcluded } from "../../../components/cluster/phases/excludedSteps";
+import { stepsNotExcluded } from "../../../components/cluster/work/excludedSteps";
 
 describe("hosts that do not answer", () => {
     const hosts = Array.from({ length: 300 }, (_, index) => ({

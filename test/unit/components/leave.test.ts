@@ -36,17 +36,15 @@ function recordOf(host: string, more: Partial<HostRecord> = {}): HostRecord {
 }
 
 function hookIn({ config, registered = {}, former = [], mayRemove = true, trustedCas, ...more }: Situation = {}) {
-    const steps = more.isGuarded ? [{ name: "deletion-guard" }] : [];
+    const outputs = new Map(more.isGuarded ? [["deletion-guard", {}]] : []);
     const hook = leave({
         plan: planCluster(smallCluster({ protect: false, ...config })),
         records: { idOf: async (name) => registered[name] ?? "", has: (name) => name in registered },
         firstMaster: { id: { result: cluster } },
-        checked: Promise.resolve({
-            previous: { steps, records: new Map(former.map((one) => [recordName(one), one])) },
-        }),
+        previous: { outputs, records: new Map(former.map((one) => [recordName(one), one])) },
         anyMaster: { kubectl: async (args) => (more.nodes?.includes(args.split(" ")[2]) ? "node/one\n" : "") },
         mayRemove,
-        trustedCas,
+        of: () => ({ pki: { clusterFile: { content: trustedCas } } }),
     } as never);
     return {
         deleteRecord: async (input: HostRecord) => hook({ id: "old", urn: "URN", oldInputs: { input } } as never),

@@ -1,8 +1,8 @@
 import { strict as assert } from "node:assert";
-import { machineRefusals, machineWarnings } from "../../../components/cluster/checks/machines";
-import { checkMasterReplacement } from "../../../components/cluster/checks/masterReplacement";
-import { reusedMachines } from "../../../components/cluster/checks/reusedMachines";
-import { volumesOn } from "../../../components/cluster/phases/localVolumes";
+import { volumesOn } from "../../../components/cluster/phases/checkLocalVolumes";
+import { machineRefusals, machineWarnings } from "../../../components/cluster/plan/machines";
+import { checkMasterReplacement } from "../../../components/cluster/plan/masterReplacement";
+import { reusedMachines } from "../../../components/cluster/plan/reusedMachines";
 import { Machine } from "../../../components/machines/machine";
 import { nextRecord, notKnown } from "../../../components/machines/machineRecord";
 import { resolved } from "../../../components/pulumi/resolved";

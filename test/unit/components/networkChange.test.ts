@@ -7,6 +7,7 @@ import { checkNetworkChange } from "../../../components/addons/networkChange";
 import { networkManifest } from "../../../components/addons/networkManifest";
 import { checkPodRanges } from "../../../components/addons/podRanges";
 import { checkForwardOnNodes, checkServiceProxy } from "../../../components/addons/serviceProxy";
+import { findPrevious } from "../../../components/cluster/clusterPast";
 import { previousCluster } from "../../../components/cluster/previousCluster";
 import { planCluster } from "../../../config/clusterPlan";
 import type { ClusterConfig } from "../../../config/schema/cluster";
@@ -209,15 +210,19 @@ describe("the network add-on", () => {
         });
         const id = { ...below("random:index/randomUuid:RandomUuid", "c-id"), outputs: { result: "the-id" } };
         const found = below("kubeadm-ha:index:HostStep", "c-first-master-found");
-        const had = (resources: { urn: string }[], name = "c", clusterId = "the-id") =>
-            previousCluster(Object.fromEntries(resources.map((one) => [one.urn, one as object])), name, clusterId)
-                .hasRun;
+        const had = (resources: { urn: string }[], name = "c", aliases = []) => {
+            const state = Object.fromEntries(resources.map((one) => [one.urn, one as object]));
+            return findPrevious(state, name, planCluster(smallCluster()), aliases).hasRun;
+        };
         const resources = [{ urn, type, outputs: { endpoint: "192.0.2.10:6443" } }, id, found];
         const recovered = JSON.parse(withoutCluster(JSON.stringify({ deployment: { resources } }), "c")).deployment
             .resources;
         assert.equal(recovered.length, 2);
-        assert.deepEqual([had(recovered), had(recovered, "renamed"), had([{ urn }, id, found])], [true, true, true]);
-        assert.deepEqual([had([]), had([{ urn }, id]), had(recovered, "other", "another-id")], [false, false, false]);
+        assert.deepEqual(
+            [had(recovered), had(recovered, "renamed", [urn]), had([{ urn }, id, found])],
+            [true, true, true],
+        );
+        assert.deepEqual([had([]), had([{ urn }, id]), had(recovered, "other")], [false, false, false]);
     });
 
     it("warns if it is added to a running cluster, or if a confirmation is left over", () => {

@@ -1,8 +1,13 @@
 import { strict as assert } from "node:assert";
 import * as pulumi from "@pulumi/pulumi";
-import { installAddons, type StepsBeforeAddons } from "../../../components/cluster/phases/addons";
-import type { SharedResources } from "../../../components/cluster/phases/sharedResources";
-import type { Run } from "../../../components/cluster/run";
+import { createKeys } from "../../../components/cluster/phases/createKeys";
+import { grantAccess } from "../../../components/cluster/phases/grantAccess";
+import { initializeCluster } from "../../../components/cluster/phases/initializeCluster";
+import { installAddons } from "../../../components/cluster/phases/installAddons";
+import { joinWorkers } from "../../../components/cluster/phases/joinWorkers";
+import { keepPausedWorkers } from "../../../components/cluster/phases/keepPausedWorkers";
+import { updateMasters } from "../../../components/cluster/phases/updateMasters";
+import type { Phase, Run } from "../../../components/cluster/run";
 import { ProgramWork } from "../../../components/pulumi/programWork";
 import { planCluster } from "../../../config/clusterPlan";
 import { smallCluster } from "../../support/configs/examples";
@@ -24,15 +29,27 @@ describe("the guard of the network add-on", function () {
         });
         const flannel = { type: "kubernetes:apps/v1:DaemonSet", outputs: { kind: "DaemonSet", metadata: {} } };
         const network = hasFlannel ? [flannel] : [];
-        const checked = Promise.resolve({
-            previous: { hasRun: hasFlannel, network, addons: [], outputs: new Map(), hosts: new Map() },
-        });
+        const previous = { hasRun: hasFlannel, network, addons: [], outputs: new Map(), hosts: new Map() };
+        const checked = Promise.resolve({});
         const plan = planCluster(smallCluster());
+        const step = new pulumi.ComponentResource("test:index:Step", "step");
+        const none = { all: [], map: () => [] };
+        // On mocks, the real cluster reaches no host, so its guard would run no script.
+        const earlier = new Map<Phase, unknown>([
+            [createKeys, { kubeconfig: "", wholeCluster: step }],
+            [initializeCluster, { initialized: step }],
+            [grantAccess, step],
+            [updateMasters, { updated: none }],
+            [joinWorkers, none],
+            [keepPausedWorkers, []],
+        ]);
         const run = {
             plan,
             inputs: { name: "c", plan },
             cluster: new pulumi.ComponentResource("test:index:Cluster", "c"),
+            previous,
             checked,
+            of: (phase: Phase) => earlier.get(phase),
             work: Object.assign(new ProgramWork(), { mayConnect: true }),
             afterChecks: (work: (state: unknown) => unknown) => checked.then(work),
             scriptCommand: async (script: string) => script,
@@ -43,14 +60,8 @@ describe("the guard of the network add-on", function () {
                 runOnce: async (script: string) => events.push(script),
             },
         };
-        const step = new pulumi.ComponentResource("test:index:Step", "step");
-        const none = { all: [], map: () => [] };
-        const { addons, networkWorks } = installAddons(
-            run as unknown as Run,
-            { kubeconfig: "", wholeCluster: step } as unknown as SharedResources,
-            { initialized: step, granted: step, updated: none, allJoined: none } as unknown as StepsBeforeAddons,
-        );
-        await networkWorks;
+        const { addons, installed } = installAddons(run as unknown as Run);
+        await Promise.all(installed);
         await run.work.mayFollow(await addons.objectResources());
         return events;
     }

@@ -1,5 +1,5 @@
 import { strict as assert } from "node:assert";
-import { checkPausedDrains } from "../../../components/cluster/checks/pausedWorkers";
+import { checkPausedDrains } from "../../../components/cluster/plan/pausedWorkers";
 import { previousWith } from "../../support/previousState";
 
 describe("a worker with both 'drained' and 'paused'", () => {

@@ -1,7 +1,7 @@
 import { strict as assert } from "node:assert";
 import { DependencyResource } from "@pulumi/pulumi";
 import { knownAddresses } from "../../../components/cluster/lateAddresses";
-import { changedTaints, taintRecord } from "../../../components/cluster/phases/taintChanges";
+import { changedTaints, taintRecord } from "../../../components/cluster/plan/taintChanges";
 import { previousCluster } from "../../../components/cluster/previousCluster";
 import { hostSettings } from "../../../components/hostFiles/hostSettings";
 import { patchFiles } from "../../../components/hostFiles/patches";

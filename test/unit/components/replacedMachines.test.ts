@@ -1,8 +1,8 @@
 import { strict as assert } from "node:assert";
 import * as pulumi from "@pulumi/pulumi";
 import { DependencyResource } from "@pulumi/pulumi/resource";
-import { replacementRefusals } from "../../../components/cluster/checks/replacedMachines";
 import { knownAddresses, type LateClusterArgs } from "../../../components/cluster/lateAddresses";
+import { replacementRefusals } from "../../../components/cluster/plan/replacedMachines";
 import { notKnown } from "../../../components/machines/machineRecord";
 import { smallCluster } from "../../support/configs/examples";
 

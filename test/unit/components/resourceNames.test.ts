@@ -73,7 +73,7 @@ describe("names of a host's resources", () => {
             names.filter((name) => !kindOf(name, nodeOf(name))),
             [],
         );
-        assert.ok(names.includes("c-w1-drain-undo") && names.includes("c-w1-host-attempt"));
+        assert.ok(names.includes("c-w1-drain-undo"));
         const found = names.map((name) => kindOf(name, nodeOf(name)));
         assert.deepEqual(
             kinds.all.filter((kind) => !found.includes(kind)),
@@ -106,10 +106,6 @@ describe("names of a host's resources", () => {
                     assert.doesNotMatch(words, /joins|leaves/);
                     assert.ok(passes, words);
                 }
-            });
-
-            it("let check-plan see that another host removes a revoked worker", () => {
-                assert.match(judge({ "c-w3-revoke": "create" }).words, /c-w3\*\* \(worker\) is marked lost/);
             });
 
             it("let recover forget all steps of a node, and no others", () => {

@@ -1,6 +1,6 @@
 import { strict as assert } from "node:assert";
 import { mock } from "node:test";
-import { workersOfRun } from "../../../components/cluster/workersOfRun";
+import { workersOfRun } from "../../../components/cluster/plan/workersOfRun";
 import { ReturningWorkers } from "../../../components/workloads/returningWorkers";
 import { previousWith } from "../../support/previousState";
 
@@ -42,14 +42,9 @@ describe("workers whose machines have changed", () => {
         const former = { instance: "second", changes: 1, rebuilds: 1 };
         const takenOut = (machine, { entry = {}, changes = {}, steps = { "w1-rejoin-1": {} } } = {}) => {
             const facts = { name: "w1", role: "worker", isPrepared: true, isInUse: true, instance: "second", former };
-            const checked = {
-                previous: { ...previousWith(["w1"], steps), changes },
-                machines: [{ ...facts, ...machine }],
-            };
-            return workersOfRun(
-                { plan: { masters: [], workers: [{ name: "w1", ...entry }] } },
-                checked,
-            ).takenOut.join();
+            const plan = { masters: [], workers: [{ name: "w1", ...entry }] };
+            const previous = { ...previousWith(["w1"], steps), changes };
+            return workersOfRun(plan, previous, [{ ...facts, ...machine }]).takenOut.join();
         };
         const rebuilt = { instance: "third" };
         assert.deepEqual(

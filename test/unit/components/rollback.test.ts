@@ -1,8 +1,8 @@
 import { strict as assert } from "node:assert";
-import { checkRollback, upgradedFrom, usedSettings } from "../../../components/cluster/checks/rollback";
 import type { ClusterRecord } from "../../../components/cluster/clusterRecord";
+import { checkRollback, upgradedFrom, usedSettings } from "../../../components/cluster/plan/rollback";
+import { beginsRollback, checkVersion } from "../../../components/cluster/plan/versionSkew";
 import type { PreviousCluster } from "../../../components/cluster/previousCluster";
-import { beginsRollback, checkVersion } from "../../../components/cluster/versionSkew";
 import { planCluster } from "../../../config/clusterPlan";
 import type { ClusterConfig } from "../../../config/schema/cluster";
 import { previousWith } from "../../support/previousState";

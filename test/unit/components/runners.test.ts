@@ -55,9 +55,12 @@ describe("runner: command", () => {
                 );
             });
 
-            it("has the plugin's records, and gives the guard's delete the same stdin", () => {
+            it("has the plugin's records besides the attempts, and gives the guard's delete the same stdin", () => {
                 assert.ok(records.size > 0);
-                assert.deepEqual(recordsIn(resources), records);
+                const withoutSteps = [...recordsIn(resources)].map(
+                    ([name, { steps, ...rest }]) => [name, rest] as const,
+                );
+                assert.deepEqual(new Map(withoutSteps), records);
                 const guard = revealed(steps.find(({ name }) => name === "c-deletion-guard").inputs);
                 const { delete: last, stdin } = revealed(command("c-deletion-guard"));
                 assert.deepEqual([last, stdin], [guard.delete, guard.stdin]);

@@ -22,7 +22,7 @@ describe("the delivery of the scripts", () => {
 
     const whole = `${installScripts}\nARCHIVE\n#last\n`;
     const stored = withStoredScripts(whole, "prepare");
-    const work = { mayConnect: true, saved: async () => ({ number: 1 }) };
+    const work = { mayConnect: true, mayFollow: async () => true };
     const deliveryAfter = (saved?) =>
         new ScriptDelivery(
             Promise.resolve(() => saved),
@@ -33,7 +33,7 @@ describe("the delivery of the scripts", () => {
         script: "prepare",
         connection: { host: "m1" },
         elevation: { how: "root" },
-        attempt: { number: 1 },
+        attempt: { number: 1, isSaved: async () => true },
         opts: {},
         ...more,
     });

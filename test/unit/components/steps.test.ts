@@ -61,9 +61,9 @@ describe("a host", () => {
 
     it("runs the update of a replaced step that has no create, unless the host or the cluster is new", async () => {
         const updatesOnCreate = async (name, isInitialized, ...joined) => {
-            const existing = Promise.resolve({ isInitialized, joined: new Set(joined) });
-            const [{ lateCreate, update }] = await calls((host) => host.register(name, {}, {}), existing);
-            return lateCreate === update;
+            const existing = { isInitialized, joined: new Set(joined) };
+            const [{ create, update }] = await calls((host) => host.register(name, {}, {}), existing);
+            return create === update;
         };
         for (const name of ["stage", "node"]) {
             assert.deepEqual(

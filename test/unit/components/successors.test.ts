@@ -1,8 +1,8 @@
 import { strict as assert } from "node:assert";
-import { successorWarnings } from "../../../components/cluster/checks/successors";
-import { changeTaints } from "../../../components/cluster/phases/taints";
+import { successorWarnings } from "../../../components/cluster/plan/successors";
 import { planCluster } from "../../../config/clusterPlan";
 import { hostKey, smallCluster } from "../../support/configs/examples";
+import { register, registerAfter, registeredState } from "../../support/engine/register";
 import { previousWith } from "../../support/previousState";
 
 describe("the successor of a master", () => {
@@ -45,17 +45,15 @@ describe("the successor of a master", () => {
     });
 
     it("is named in a preview, in which no taint changes", async () => {
-        const plan = planCluster(smallCluster({ masters: [master(1), master(3), master(4)] }));
-        const applied = { config: smallCluster({ masters: [master(1), m2, master(3)] }) };
-        const previous = { ...previousWith(["m1", "m2", "m3"]), applied };
-        const run = { plan, inputs: {}, work: { mayConnect: false }, afterChecks: (work) => work({ previous }) };
+        await register(["c", smallCluster({ masters: [master(1), m2, master(3)] })]);
+        const config = smallCluster({ masters: [master(1), master(3), master(4)] });
         const { warn } = console;
         let printed = "";
         // Where Pulumi writes without an engine.
         console.warn = (text) => {
             printed += text;
         };
-        await changeTaints(run, []).finally(() => Object.assign(console, { warn }));
+        await registerAfter(registeredState(), ["c", config]).finally(() => Object.assign(console, { warn }));
         assert.match(printed, /m4 will take no pods/);
     });
 });

@@ -1,20 +1,20 @@
 import { strict as assert } from "node:assert";
+import { findPrevious } from "../../../components/cluster/clusterPast";
 import {
     encryptionMessages,
     encryptionReminders,
     endpointMessages,
     summary,
-} from "../../../components/cluster/checks/summary";
-import { previousCluster } from "../../../components/cluster/previousCluster";
-import { checkVersion } from "../../../components/cluster/versionSkew";
+} from "../../../components/cluster/plan/summary";
+import { checkVersion } from "../../../components/cluster/plan/versionSkew";
 import { planCluster } from "../../../config/clusterPlan";
 import { smallCluster } from "../../support/configs/examples";
 import { previousWith, stateOf } from "../../support/previousState";
 
 describe("summary of a run", () => {
     const all = ["m1", "m2", "m3", "w1"];
-    const said = (state, id?, config = smallCluster()) =>
-        summary(planCluster(config), previousCluster(state, "prod", id), "m2");
+    const said = (state, aliases?, config = smallCluster()) =>
+        summary(planCluster(config), findPrevious(state, "prod", planCluster(config), aliases), "m2");
 
     it("names the version, the endpoint, and each host of a new cluster once", () => {
         assert.equal(
@@ -35,7 +35,7 @@ describe("summary of a run", () => {
 
     it("ignores another cluster with a longer name, and follows a renamed one", () => {
         assert.match(said({ ...stateOf("prod", all), ...stateOf("prod-eu", ["m9"]) }), /No host joins or leaves/);
-        assert.match(said(stateOf("earlier", all), "id of earlier"), /No host joins or leaves/);
+        assert.match(said(stateOf("earlier", all), [{ name: "earlier" }]), /No host joins or leaves/);
     });
 
     it("tells the two runs that encrypt a running cluster", () => {

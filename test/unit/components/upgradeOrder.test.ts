@@ -1,5 +1,5 @@
 import { strict as assert } from "node:assert";
-import { upgradeOrder } from "../../../components/cluster/upgradeOrder";
+import { upgradeOrder } from "../../../components/cluster/plan/upgradeOrder";
 import { addonSettings } from "../../../components/hostFiles/kubeadmConfiguration";
 import { planCluster } from "../../../config/clusterPlan";
 import type { ClusterConfig } from "../../../config/schema/cluster";

@@ -1,6 +1,6 @@
 import { strict as assert } from "node:assert";
 import { mock } from "node:test";
-import { dueRollouts } from "../../../components/cluster/phases/dueRollouts";
+import { dueRollouts } from "../../../components/cluster/work/dueRollouts";
 import { AnyMaster } from "../../../components/ssh/anyMaster";
 import { missingAgents, parseRecord, shortfalls } from "../../../components/workloads/readiness";
 import { WorkloadWatch } from "../../../components/workloads/workloadWatch";

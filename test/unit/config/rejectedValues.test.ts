@@ -1,5 +1,5 @@
 import { strict as assert } from "node:assert";
-import { refuseFailingJoins } from "../../../components/cluster/checks/failingJoins";
+import { refuseFailingJoins } from "../../../components/cluster/plan/failingJoins";
 import { type ClusterPlan, planCluster } from "../../../config/clusterPlan";
 import type { ClusterConfig } from "../../../config/schema/cluster";
 import { check } from "../../../config/validation/validate";

@@ -1,5 +1,5 @@
 import { strict as assert } from "node:assert";
-import { pastOf, previousByName } from "../../../components/cluster/clusterPast";
+import { findPrevious, pastOf } from "../../../components/cluster/clusterPast";
 import { Recovery } from "../../../components/cluster/recovery";
 import { adoptionType, clusterType } from "../../../components/pulumi/clusterTypes";
 import { planCluster } from "../../../config/clusterPlan";
@@ -24,14 +24,10 @@ describe("encryption and the audit log without a setting", () => {
         },
     });
     const defaults = (state, changes = {}, { name = "prod", aliases = [], recovery = undefined } = {}) =>
-        safeDefaults(smallCluster(changes), () =>
-            pastOf(
-                planCluster(smallCluster({ network: { cni: "none" }, ...changes })),
-                previousByName(state, name, aliases),
-                state,
-                recovery,
-            ),
-        );
+        safeDefaults(smallCluster(changes), () => {
+            const plan = planCluster(smallCluster({ network: { cni: "none" }, ...changes }));
+            return pastOf(plan, findPrevious(state, name, plan, aliases), state, recovery);
+        });
 
     const phases = {
         "a new cluster is encrypted at once": [{}, on],

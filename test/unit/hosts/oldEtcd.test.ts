@@ -1,5 +1,5 @@
 import { strict as assert } from "node:assert";
-import { upgradeOrder } from "../../../components/cluster/upgradeOrder";
+import { upgradeOrder } from "../../../components/cluster/plan/upgradeOrder";
 import { planCluster } from "../../../config/clusterPlan";
 import { releases } from "../../../toolchain/kubernetes/releases";
 import { smallCluster } from "../../support/configs/examples";

@@ -1,0 +1,42 @@
+import * as pulumi from "@pulumi/pulumi";
+import { configuredKeys } from "../../adoption/broughtKeys";
+import { createSnapshotKey, type SnapshotKeys, snapshotKeyResource } from "../../etcd/snapshotStore";
+import type { DeliveredFile } from "../../hostFiles/delivery";
+import { keysInFile, keysOfProviders, withoutRepeats } from "../../hostFiles/keyRing";
+import { restoreKeyFiles } from "../../hostFiles/restoreKeys";
+import { retiredKeys, retiredKeysRecord } from "../../pki/retiredKeys";
+import { afterWork } from "../../pulumi/waiting";
+import type { Run } from "../run";
+
+export interface RestoreKeys {
+    /** For each master. */
+    files: pulumi.Output<DeliveredFile[]>;
+    /** Only with `snapshots.s3`. */
+    forUploads?: SnapshotKeys;
+}
+
+/**
+ * Keeps the keys that snapshots need for as long as the cluster lives, whatever its settings are by then.
+ * @param encryption the API servers' file
+ */
+export function keepRestoreKeys(run: Run, encryption: pulumi.Output<string> | undefined): RestoreKeys {
+    const { inputs, plan, previous, cluster: parent } = run;
+    const { broughtKeys } = run.runPlan;
+    const create = (): pulumi.Output<string> => createSnapshotKey(inputs.name, { parent });
+    const inUse = plan.snapshots.s3 && create();
+    const snapshotKey = inUse ?? (previous.outputs.has(snapshotKeyResource) ? create() : undefined);
+    const retired = retiredKeys(previous.outputs, plan.encryption, broughtKeys);
+    if (retired.length > 0) {
+        const opts = { parent, dependsOn: afterWork<pulumi.Resource>(run.checked) };
+        new pulumi.Stash(`${inputs.name}-${retiredKeysRecord}`, { input: pulumi.secret(retired) }, opts);
+    }
+    const files = pulumi.output(snapshotKey).apply((key) => restoreKeyFiles(key, retired));
+    if (!inUse) {
+        return { files };
+    }
+    const own = keysOfProviders((broughtKeys ?? configuredKeys(plan))?.providers);
+    const encryptionKeys = pulumi
+        .output(encryption)
+        .apply((file) => withoutRepeats([...(file ? keysInFile(file) : []), ...own, ...retired]));
+    return { files, forUploads: { snapshotKey: inUse, encryptionKeys } };
+}
