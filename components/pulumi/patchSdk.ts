@@ -1,6 +1,6 @@
 import { getMonitor } from "@pulumi/pulumi/runtime/settings";
 import { silenceClosedChannel } from "./closedChannel";
-import { keepSecretsOutOfDebugLog } from "./debugLog";
+import { dropRoutineDebugMessages, keepSecretsOutOfDebugLog } from "./debugLog";
 import { failAtEarlyEnd } from "./earlyEnd";
 import { failWithAnyResource } from "./failedResources";
 import { isMocked } from "./mocks";
@@ -15,6 +15,7 @@ export function patchSdk(): void {
     if (getMonitor() && !isMocked()) {
         requireSdkParts();
         keepSecretsOutOfDebugLog();
+        dropRoutineDebugMessages();
         silenceClosedChannel();
         failWithAnyResource();
         failAtEarlyEnd();

@@ -33,7 +33,7 @@ for (const runner of ["command", "plugin"] as const) {
         it("are neither in the output of a run nor in any file of the backend", () => {
             cluster.stack.variables.PULUMI_SKIP_CHECKPOINTS = "false";
             const { output } = cluster.stack.upOrThrow("--diff", "--debug");
-            assert.match(output, /debug: Registering resource/);
+            assert.match(output, /debug: Invoke RPC finished/);
             assert.doesNotMatch(output, /PRIVATE KEY/);
             assertUnmarked(output);
             for (const file of cluster.stack.stateFiles()) {
