@@ -73,8 +73,8 @@ export interface CostOfUp extends Cost {
     writes: number;
 }
 
-export async function costOfUp(stack: TestStack): Promise<CostOfUp> {
-    const { result, writes } = await withStateWrites(stateFile(stack), () => measured(stack, up));
+export async function costOfUp(stack: TestStack, args = up): Promise<CostOfUp> {
+    const { result, writes } = await withStateWrites(stateFile(stack), () => measured(stack, args));
     return { ...result, writes };
 }
 

@@ -24,7 +24,11 @@ const benches: Bench[] = [
     },
     { name: "status", words: "status of seven hosts, compared with a login to each", run: status },
     { name: "growth", words: "Pulumi's work in a growth, with 2 and 30 workers", run: growth },
-    { name: "up", words: "Pulumi's work in a create, a growth and a change, with 100 workers", run: upOfMany },
+    {
+        name: "up",
+        words: "Pulumi's work in a create, a growth, a change and a preview, with 100 workers",
+        run: upOfMany,
+    },
 ];
 
 const program = new Command("npm run bench --")
@@ -32,7 +36,7 @@ const program = new Command("npm run bench --")
     .addArgument(new Argument("[names...]", "default: all").choices(benches.map(({ name }) => name)))
     .option("--rounds <number>", "how often each side is measured", Number)
     .option("--sizes <n,n…>", "numbers of workers", (sizes) => sizes.split(",").map(Number))
-    .option("--against <commit>", "create and growth also measure the package of this commit")
+    .option("--against <commit>", "create, growth and up also measure the package of this commit")
     .option("--no-script", "create leaves out the shell script; results are only printed")
     .option("--note <text>", "sets the note at the top of the page; an empty one removes it")
     .addOption(new Option("--page", "only writes the page from earlier results").conflicts(["rounds", "sizes"]))
