@@ -105,6 +105,8 @@ export const scenarios: Record<string, string> = {
     pools: "Two [pools](operations/pools.md) with their own `maxPods`, runtimes and taints, a change, a rollback and a copy among the manifests, with the API servers on port 6444",
     updateWithPlugin: "Update a cluster with `runner: plugin` and an application from the last release",
     updateThreeMasters: "The same with `runner: command`, three masters and a paused worker",
+    lifeAfterUpdate:
+        "A cluster of the last release is updated, grows, loses a master, is upgraded with a killed engine, is rolled back, and is destroyed",
     updateComponent:
         "A component without optional settings gets encryption and an audit log. Snapshots of a member that is cut off, and after a CA rotation",
     realAddons: "metrics-server, cert-manager and Prometheus, as the docs describe them",

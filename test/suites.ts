@@ -103,6 +103,7 @@ const furtherPieces: Record<string, string[]> = {
     crashingKubelet: [previousBundle],
     externalCa: [previousBundle],
     hosts: [previousBundle],
+    lifeAfterUpdate: [previousBundle],
     loadBalancersOnMasters: [previousBundle],
     maintenance: [previousBundle],
     maintenanceWithCommands: ["lab-rootfs-dnf"],
