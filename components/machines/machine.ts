@@ -65,7 +65,11 @@ export class Machine {
     /** Waits for the sshd of a new or changed machine. @param parent shows the progress */
     async booted(parent: pulumi.Resource): Promise<void> {
         if ((await this.isBooting) && this.work.mayConnect && this.hasAddress) {
-            await waitForSshd((await resolved(this.access.connection(this.name))) as Connection, parent);
+            const to = (await resolved(this.access.connection(this.name))) as Connection;
+            if (!(await waitForSshd(to, parent)) && (await this.facts).ownSources?.length) {
+                const advice = "If its machine is gone, as after an interrupted deletion, run 'pulumi up --refresh'";
+                await pulumi.log.warn(`${this.name} does not answer. ${advice}`, parent);
+            }
         }
     }
 }

@@ -14,11 +14,18 @@ export const bootSeconds = 300;
 /** Hosts that are asked at the same time share the connection to their bastion. */
 let shared: { client: SshClient; users: number } | undefined;
 
-/** If the host does not answer in time, its first step says why. @param resource shows the progress */
-export async function waitForSshd(to: Connection, resource: pulumi.Resource): Promise<void> {
-    if (!to.proxy || !needsOpenSsh(to.proxy as Connection)) {
-        await shownHostKey(to, bootSeconds, resource).catch(() => {});
+/**
+ * Returns false if the host has not answered in time. Its first step then says why.
+ * @param resource shows the progress
+ */
+export async function waitForSshd(to: Connection, resource: pulumi.Resource): Promise<boolean> {
+    if (to.proxy && needsOpenSsh(to.proxy as Connection)) {
+        return true;
     }
+    return shownHostKey(to, bootSeconds, resource).then(
+        () => true,
+        () => false,
+    );
 }
 
 /**

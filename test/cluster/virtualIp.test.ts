@@ -2,7 +2,7 @@ import { strict as assert } from "node:assert";
 import { setTimeout as sleep } from "node:timers/promises";
 import { ConnectionProbe } from "../support/clients/connectionProbe";
 import { Writer } from "../support/clients/writer";
-import { brokenConnection, holders, virtualAddress, withVirtualIp } from "../support/lab/loadBalancers";
+import { holders, virtualAddress, withVirtualIp } from "../support/lab/loadBalancers";
 import { cluster, describePart } from "../support/lab/parts";
 
 describePart("load balancers with a virtual IP address", { hosts: ["m1", "w1"] }, () => {
@@ -124,33 +124,6 @@ describePart("load balancers with a virtual IP address", { hosts: ["m1", "w1"] }
         cluster.up(withVirtualIp(balancers));
         assert.deepEqual(await holders(), [staying]);
         assert.deepEqual(cluster.stack.plan(), []);
-    });
-
-    it("loses no request before the address moves, if its holder and a master leave in one run", async () => {
-        const [holder] = await holders();
-        const staying = balancers.filter((name) => name !== holder);
-        await cluster.add("m2");
-        cluster.up();
-        const handOverLog = "/var/log/kubeadm-ha/leave-virtual-ip.log";
-        await cluster.lab.ssh(holder, `rm -f ${handOverLog}`);
-        const { failures } = await cluster.underWrites(
-            async () => {
-                const connections = `ss --no-header --tcp --processes state established dst ${cluster.addressOf("m2")}`;
-                await cluster.lab.ssh(holder, `timeout 30 sh -c 'until ${connections} | grep -q nginx; do :; done'`);
-                const output = cluster.upWithHosts({ m2: null }, withVirtualIp(staying));
-                assert.doesNotMatch(output, /no load balancer has the virtual IP address/);
-            },
-            undefined,
-            brokenConnection,
-        );
-        const handOver = 1000 * Number((await cluster.lab.ssh(holder, `stat --format %.3W ${handOverLog}`)).stdout);
-        const left = await cluster.lab.ssh("m2", "stat --format %.3Y /var/log/kubeadm-ha/leave.log");
-        assert.ok(1000 * Number(left.stdout) < handOver, "m2 had not left when the hand-over began");
-        const earlier = failures.filter((failure) => Date.parse(failure.split(" ")[0]) < handOver);
-        assert.deepEqual(earlier, []);
-        assert.deepEqual(await holders(), staying);
-        assert.deepEqual(cluster.readyNodes(), nodes);
-        cluster.up(withVirtualIp(balancers));
     });
 
     it("refuses a load balancer that receives no VRRP packets from the others", async () => {

@@ -140,6 +140,8 @@ export interface Advice {
     flags?: string[];
     /** The user first scales the application to this number. */
     replicas?: number;
+    /** The user first refreshes the state. */
+    refreshes?: boolean;
 }
 
 /** The edits that errors name, as a user who reads the error would make them. */
@@ -174,6 +176,7 @@ const advice: [RegExp, (...found: string[]) => Advice][] = [
         }),
     ],
     [/scale it to one replica/, () => ({ words: "scales the application to one replica", replicas: 1 })],
+    [/run 'pulumi up --refresh'/, () => ({ words: "repeats the run", refreshes: true })],
     [/pulumi up --replace '(\*\*::\S+)'/, (urn) => ({ words: "repeats the run", flags: ["--replace", urn] })],
 ];
 

@@ -14,22 +14,7 @@ const takenBack = { edits: [takeBack] };
 const goesOn = { flags: ["--continue-on-error"] };
 
 /** Faults of the product that are not mended yet. The story of each must still fail. */
-export const openFaults: OpenFault[] = [
-    {
-        // It has no step in that run, and Pulumi deletes the master first. So only its health check takes the master out.
-        // That costs no request if a master stays (cluster/virtualIp.test.ts). If none does, the preview warns.
-        title: "a load balancer that is removed forwards to a master that leaves in the same run",
-        story: [{ edits: ["removes m3", "replaces lb1 with lb4"] }, repeated],
-        pattern: /^m\d leaves while a removed load balancer forwards to it/,
-    },
-    {
-        // The state still has the machine. A real provider's refresh would show that it is gone, but no message says so.
-        title: "no message says how to get a machine back whose deletion was interrupted",
-        story: [{ edits: ["removes m3"], trouble: "Ctrl-C", at: "m3: machine delete" }, takenBack],
-        pattern:
-            /^no edit that the error names .*connection refused.*At "\w+: machine delete", (Ctrl-C|the engine is killed)/s,
-    },
-];
+export const openFaults: OpenFault[] = [];
 
 /** Stories that must not fail again, by their fault. */
 export const mendedFaults: Record<string, Story> = {
@@ -77,6 +62,14 @@ export const mendedFaults: Record<string, Story> = {
     "the last worker that runs the application leaves": [{ edits: ["drains w1", "removes w2"] }],
     "a master stays out of the cluster if the run with 'lost: true' fails, and is taken back": [
         { edits: ["loses m2"], trouble: "Ctrl-C", at: "m1: forget has ended" },
+        takenBack,
+    ],
+    "a load balancer that is removed forwards to a master that leaves in the same run": [
+        { edits: ["removes m3", "replaces lb1 with lb4"] },
+        repeated,
+    ],
+    "no message says how to get a machine back whose deletion was interrupted": [
+        { edits: ["removes m3"], trouble: "Ctrl-C", at: "m3: machine delete" },
         takenBack,
     ],
     "a run changes the masters although a worker is off": [

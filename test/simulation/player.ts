@@ -37,6 +37,9 @@ class User {
             if (advice) {
                 const file = structuredClone(this.file);
                 await (advice.replicas && simulation.scaleApplication(advice.replicas));
+                if (advice.refreshes) {
+                    simulation.refresh(file);
+                }
                 await this.up({ edits: [advice.words], flags: advice.flags }, advice.edit?.(file) ?? file);
             } else {
                 this.faults = [`no edit that the error names leads to success: ${errorIn(output)}`];

@@ -2,6 +2,7 @@ import { execFileSync } from "node:child_process";
 import * as fs from "node:fs";
 import { join } from "node:path";
 import { stringify } from "yaml";
+import { withoutResources } from "../support/engine/earlierState";
 import { installed, usePackage } from "../support/engine/projects";
 import { TestStack } from "../support/engine/stack";
 import { configMapsPath, SimulatedCluster } from "./cluster";
@@ -177,6 +178,18 @@ export class Simulation {
 
     scaleApplication(replicas: number) {
         return this.kubelets.scale(replicas);
+    }
+
+    /**
+     * A `local.Command` cannot be read. The refresh of a real provider drops a machine that is gone, and the dependencies on it.
+     * Source: Pulumi's pkg/resource/deploy/deployment_executor.go, rebuildBaseState
+     */
+    refresh(file: StackFile) {
+        const gone = hostsOf(file).filter(({ host }) => !this.cluster.at(host));
+        if (gone.length > 0) {
+            const names = new RegExp(`(^|::)(${gone.map(({ machine }) => machine).join("|")})$`);
+            this.stack.import(withoutResources(this.stack.export(), names));
+        }
     }
 
     /** Goes back to the saved cluster. */

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
+import * as pulumi from "@pulumi/pulumi";
 import type { ClusterPlan } from "../../../config/clusterPlan";
 import { type ClusterConfig, clusterConfig } from "../../../config/schema/cluster";
 import { ConfigError } from "../../../config/validation/configError";
@@ -52,17 +53,21 @@ export function checkMasterReplacement(
     }
     const unchecked = `All masters are replaced, and nothing checks that the endpoint leads to the new ones. Add them in one run, and remove the old ones in the next. ${seeMachines}`;
     const warning = `All masters are replaced, and their local snapshots go with them. A new master takes one before they leave. ${seeMachines}`;
-    return [
-        ...(dedicated.length === 0 ? [unchecked] : leavingLoadBalancerWarnings(plan, previous)),
-        ...(takesSnapshots(plan) ? [warning] : []),
-    ];
+    return [...(dedicated.length === 0 ? [unchecked] : []), ...(takesSnapshots(plan) ? [warning] : [])];
 }
 
-/** A host that leaves has no step in this run, so it gets no new backends. */
-function leavingLoadBalancerWarnings(plan: ClusterPlan, previous: PreviousCluster): string[] {
-    const names = leavingHosts(plan, previous).flatMap(({ name, role }) => (role === "load-balancer" ? name : []));
-    const warning = `All masters are replaced, and load balancers that leave (${someNames(names)}) forward only to the old ones, so requests can fail. Change the load balancers in a separate run. ${seeMachines}`;
-    return names.length > 0 ? [warning] : [];
+/** A host that leaves has no step in this run, so it gets no new backends. @throws RunError if it would forward to a master that leaves */
+export function refuseLeavingTogether(plan: ClusterPlan, previous: PreviousCluster): void {
+    const leaving = Object.groupBy(leavingHosts(plan, previous), ({ role }) => role);
+    const masters = (leaving.master ?? []).map(({ name }) => name);
+    const separate = (leaving["load-balancer"] ?? [])
+        .map(({ name }) => name)
+        .filter((name) => !masters.some((master) => name === `${master}-lb`));
+    if (masters.length > 0 && separate.length > 0) {
+        throw new pulumi.RunError(
+            `The load balancer ${someNames(separate)} would go on forwarding to ${someNames(masters)} while both leave, so requests could fail. No host was changed. Remove the masters in one run, and the load balancers in another.`,
+        );
+    }
 }
 
 /** Whether the masters do. */

@@ -20,7 +20,7 @@ import { refuseChangedRoles } from "./changedRoles";
 import { refuseFailingJoins } from "./failingJoins";
 import { machineRefusals, machineWarnings, reuseRefusals } from "./machines";
 import { checkBroughtKeys, checkManagedAdoption } from "./managedAdoption";
-import { checkMasterReplacement } from "./masterReplacement";
+import { checkMasterReplacement, refuseLeavingTogether } from "./masterReplacement";
 import { checkPausedDrains, pauseMessages, pauseRecords, refuseMissedChanges } from "./pausedWorkers";
 import { replacementRefusals } from "./replacedMachines";
 import { reusedMachines } from "./reusedMachines";
@@ -50,6 +50,7 @@ export interface RunPlan {
 export function planRun(inputs: ClusterInputs): RunPlan {
     const { plan, previous, applied, recovery } = inputs;
     refuseChangedRoles(plan, previous);
+    refuseLeavingTogether(plan, previous);
     const ofSettings = compareSettings(plan, previous);
     const managing = checkManagedAdoption(inputs, previous);
     const broughtKeys = checkBroughtKeys(inputs, previous);

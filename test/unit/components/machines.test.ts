@@ -1,7 +1,7 @@
 import { strict as assert } from "node:assert";
 import { volumesOn } from "../../../components/cluster/phases/checkLocalVolumes";
 import { machineRefusals, machineWarnings } from "../../../components/cluster/plan/machines";
-import { checkMasterReplacement } from "../../../components/cluster/plan/masterReplacement";
+import { checkMasterReplacement, refuseLeavingTogether } from "../../../components/cluster/plan/masterReplacement";
 import { reusedMachines } from "../../../components/cluster/plan/reusedMachines";
 import { Machine } from "../../../components/machines/machine";
 import { nextRecord, notKnown } from "../../../components/machines/machineRecord";
@@ -138,12 +138,15 @@ describe("nodes that leave", () => {
         assert.throws(() => check({ kubernetesVersion: "1.37.9" }), /kubernetesVersion: changes while all masters/);
     });
 
-    it("get a warning if they are all masters, and a load balancer leaves with them", () => {
-        const previous = previousWith(["m9"]);
-        const warnings = () => checkMasterReplacement(planCluster(smallCluster()), smallCluster(), previous, []).join();
-        assert.doesNotMatch(warnings(), /load balancer/);
-        previous.hosts.set("lb9", { name: "lb9", role: "load-balancer" });
-        assert.match(warnings(), /load balancers that leave \(lb9\) forward only to the old ones/);
+    it("are refused if a separate load balancer leaves with a master", () => {
+        const leave = (hosts: string[], balancer: string) => {
+            const previous = previousWith(hosts);
+            previous.hosts.set(balancer, { name: balancer, role: "load-balancer" });
+            refuseLeavingTogether(planCluster(smallCluster()), previous);
+        };
+        assert.throws(() => leave(["m1", "m9"], "lb9"), /lb9 would go on forwarding to m9/);
+        assert.doesNotThrow(() => leave(["m1", "m9"], "m9-lb"));
+        assert.doesNotThrow(() => leave(["m1", "w9"], "lb9"));
     });
 });
 
