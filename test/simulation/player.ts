@@ -55,7 +55,11 @@ class User {
     private giveUpRefusedEdit(): Advice | undefined {
         const { moments, output } = this.runs.at(-1);
         const hasCrashed = /TypeError|unhandled exception|integrity/.test(output);
-        const isRefused = moments.length === 0 && !hasCrashed && !isDeepStrictEqual(this.file, this.reached);
+        // Without a preview, the program creates its new machines before the cluster can refuse.
+        const isEarly =
+            /(nothing|No host) was changed/.test(output) && moments.every((one) => one.endsWith("machine create"));
+        const isRefused =
+            (moments.length === 0 || isEarly) && !hasCrashed && !isDeepStrictEqual(this.file, this.reached);
         return isRefused ? { words: "gives that up", edit: (file) => takenBack(file, this.reached) } : undefined;
     }
 
