@@ -15,7 +15,9 @@ new_back_ends() { comm -23 <(back_ends_of "$nginx_conf.new" | sort) <(back_ends_
 
 receive_files
 for back_end in $(new_back_ends); do
-  wait_until 120 "the new master at $back_end answers /readyz" ready "$back_end"
+  condition="the new master at $back_end answers /readyz"
+  waiting_until "$condition" within_or_log 120 ready "$back_end" || die "timed out after 120 s while waiting until $condition" \
+    "run 'npx kubeadm-ha status', which says why; a master that was marked as lost returns with 'npx kubeadm-ha repair NAME'"
 done
 use_nginx_conf
 follow_load_balancer_firewall

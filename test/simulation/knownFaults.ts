@@ -72,6 +72,10 @@ export const mendedFaults: Record<string, Story> = {
         { edits: ["removes m3"], trouble: "Ctrl-C", at: "m3: machine delete" },
         takenBack,
     ],
+    "no message says how a master returns that has left the backends in a failed run with 'lost: true'": [
+        { edits: ["loses m2", "sets maxPods"], trouble: "the Node vanishes", at: "w1: before the run" },
+        { ...takenBack, ...goesOn },
+    ],
     "a run changes the masters although a worker is off": [
         { edits: ["sets maxPods"], trouble: "the host goes off", at: "w2: before the run" },
         takenBack,

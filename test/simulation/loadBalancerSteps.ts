@@ -68,7 +68,10 @@ export const loadBalancerSteps: Record<string, (step: Step, ...args: string[]) =
             (one) => !disk.backends.includes(one) && !cluster.isReadyMaster(cluster.at(one)?.disk.node),
         );
         if (unready) {
-            throw new StepFailure(`timed out while waiting until the new master at ${unready} answers /readyz`);
+            throw new StepFailure(
+                `timed out while waiting until the new master at ${unready} answers /readyz`,
+                "run 'npx kubeadm-ha status', which says why; a master that was marked as lost returns with 'npx kubeadm-ha repair NAME'",
+            );
         }
         Object.assign(disk, { backends, servesJoinedMasters: true });
         disk.forwarded = port ? forwardedNodes(step) : undefined;
