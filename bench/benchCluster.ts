@@ -27,8 +27,9 @@ export async function withLab<T>(work: (cluster: UserCluster) => Promise<T>, com
 }
 
 /** Lets `kubeadm-ha init` write the project. containerd gets the same settings as from the scripts. */
-export function initProject(cluster: UserCluster, workers = twoWorkers): Promise<void> {
-    return cluster.init([...threeMasters, ...workers], { containerd: cluster.config([], []).containerd });
+export function initProject(cluster: UserCluster, workers = twoWorkers, commit?: string): Promise<void> {
+    const known = commit ? { network: undefined } : {}; // earlier releases refuse the lab's `network.policies`
+    return cluster.init([...threeMasters, ...workers], { containerd: cluster.config([], []).containerd, ...known });
 }
 
 /** Runs the work with the scripts of bench/by-hand for this version of Kubernetes. */

@@ -32,7 +32,7 @@ export async function createAndGrow(say: Say, { rounds = 3, against, script = tr
         for (const { title, commit, rounds: measured } of sides) {
             const report = (what: keyof Round, run: TimelineRun): void =>
                 say(`round ${round} of ${rounds}, ${title}, ${changeTitles[what]}: ${costInWords(run)}\n`);
-            measured.push(await withLab((cluster) => ownRound(cluster, report), commit));
+            measured.push(await withLab((cluster) => ownRound(cluster, report, commit), commit));
         }
         if (script) {
             byHand.push(await withLab((cluster) => roundByHand(cluster)));
@@ -103,7 +103,11 @@ function picture(what: "create" | "grow", own: Round[], byHand: Round[]): Pictur
 }
 
 /** @param report gets each run as soon as it has ended */
-async function ownRound(cluster: UserCluster, report: (what: keyof Round, run: TimelineRun) => void): Promise<Round> {
+async function ownRound(
+    cluster: UserCluster,
+    report: (what: keyof Round, run: TimelineRun) => void,
+    commit?: string,
+): Promise<Round> {
     const hosts = ["lb", ...fiveMasters, ...twoWorkers];
     let kubeconfig: string | undefined;
     const change = async (what: keyof Round, masters: string[]) => {
@@ -117,7 +121,7 @@ async function ownRound(cluster: UserCluster, report: (what: keyof Round, run: T
         report(what, run);
         return run;
     };
-    await initProject(cluster);
+    await initProject(cluster, twoWorkers, commit);
     const create = await change("create", threeMasters);
     await cluster.add("m4", "m5");
     return { create, grow: await change("grow", fiveMasters) };
