@@ -19,6 +19,7 @@ const order = [
     ["update etcd hosts", "join etcd hosts"],
     ["run kubeadm init", "adopt the cluster"],
     ["remove lost hosts"],
+    ["roll back workers"],
     ["update masters"],
     ["join masters", "update workers", "join workers"],
     ["drain nodes"],
@@ -29,14 +30,14 @@ const order = [
 
 export type Title = (typeof order)[number][number];
 
-export function phaseOf(step: StepName, isWorker: boolean): Title {
+export function phaseOf(step: StepName, isWorker: boolean, isRollback: boolean): Title {
     const nodes = isWorker ? "workers" : "masters";
     const stepsIn: [Title, ...StepName[]][] = [
         [preparing, "host", "prepare", "install-load-balancer", "stage"],
         ["update etcd hosts", "maintain-etcd"],
         ["join etcd hosts", "join-etcd"],
         ["remove lost hosts", "forget", "forget-etcd", "revoke"],
-        [`update ${nodes}`, "node", "containerd"],
+        [isRollback && isWorker ? "roll back workers" : `update ${nodes}`, "node", "containerd"],
         [`join ${nodes}`, "join", "rejoin"],
         ["drain nodes", "drain"],
         ["patch hosts", "patch", "resume"],

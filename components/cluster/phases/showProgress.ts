@@ -25,7 +25,7 @@ export async function showProgress(run: Run): Promise<void> {
     const workers = new Set(plan.workers.map(({ name }) => name));
     for (const { step, host, name, resource } of hosts.flatMap(({ steps }) => steps)) {
         const isWorker = workers.has(host);
-        const phase = phaseOf(step, isWorker);
+        const phase = phaseOf(step, isWorker, run.runPlan.isRollback);
         // One master removes all lost hosts.
         void follow(resource, { phase, unit: phase === "remove lost hosts" ? name : host, isWorker });
     }

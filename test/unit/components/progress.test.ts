@@ -40,7 +40,7 @@ describe("progress of a run", () => {
         return words.map((one) => {
             const [unit, step] = one.split(" ");
             const isWorker = unit.startsWith("w");
-            return { phase: phaseOf(step as StepName, isWorker), unit, isWorker };
+            return { phase: phaseOf(step as StepName, isWorker, false), unit, isWorker };
         });
     }
 
@@ -83,6 +83,11 @@ describe("progress of a run", () => {
             "patch hosts 0/1",
             "",
         ]);
+    });
+
+    it("names the workers before the masters in a rollback", () => {
+        const work = steps("w1 node", "m1 node").map((one) => ({ ...one, phase: phaseOf("node", one.isWorker, true) }));
+        assert.deepEqual(linesOf(work), ["roll back workers 0/1", "update masters 0/1", ""]);
     });
 
     it("shows a new phase at once, and other changes every 5 seconds", async () => {
