@@ -124,7 +124,7 @@ export class Run {
         // A process may run several programs, and the engine's call belongs to none.
         const callback = AsyncLocalStorage.bind(beforeDelete);
         const register = (cluster: string): pulumi.ResourceHook | undefined =>
-            isMocked() ? undefined : new pulumi.ResourceHook(hookName(cluster), callback);
+            isMocked() ? undefined : new pulumi.ResourceHook(hookName(cluster), callback, { onDryRun: true });
         // A host may leave in the run that renames its cluster, or fail to.
         const formerNames = namesInRecords(state, previous.id).filter((other) => other !== name);
         const registered = this.afterChecks(() => formerNames.map(register));

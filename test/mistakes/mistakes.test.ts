@@ -248,6 +248,16 @@ describe(`mistakes in Pulumi commands, with the engine, the hosts' guards and ru
         succeeds("destroy");
     });
 
+    it("warns in the preview of a destroy, and in no other, and changes no host in either", () => {
+        const options = ["--run-program", "--preview-only", "--non-interactive", "--color", "never"];
+        const { output } = cluster.stack.pulumi(["destroy", ...options]);
+        assert.equal(output.match(/^ +warning: This is a destroy, which wipes the hosts/gm)?.length, 1, output);
+        assert.doesNotMatch(succeeds("preview", "--replace", "**-record"), /This is a destroy/);
+        configure({ workers: [] });
+        assert.doesNotMatch(succeeds("preview"), /This is a destroy/);
+        assertNothingUndone();
+    });
+
     it("destroys the cluster after replacements", () => {
         succeeds("up", "--replace", "**-host", "--replace", "**-record");
         succeeds("destroy");

@@ -33,12 +33,16 @@ export function leave(run: Run): pulumi.ResourceHookFunction {
     const departures = new Departures(run);
     return async ({ id, urn, oldInputs }) => {
         const record = revealed(await resolved(oldInputs?.input)) as HostRecord | undefined;
+        if (!run.work.mayConnect) {
+            return record && departures.inPreview(record, id);
+        }
         return record ? departures.beforeDelete(record, id, urn) : departures.beforeGuardGoes();
     };
 }
 
 class Departures {
     private isDestroyed = false;
+    private hasWarned = false;
     /** By the record's name. After a failed replacement, the state has a record twice. */
     private readonly begun = new Map<string, Promise<void>>();
     private lastTurn = Promise.resolve();
@@ -52,6 +56,16 @@ class Departures {
     /** The deletion guard goes before all records, and only with the whole cluster (guardDeletion.ts). */
     beforeGuardGoes(): void {
         this.isDestroyed = true;
+    }
+
+    /** A program cannot tell a destroy from an update, until the engine deletes a record that the program has registered. */
+    async inPreview(record: HostRecord, id: string): Promise<void> {
+        const { records, plan, cluster } = this.run;
+        if ((await records.idOf(recordName(record))) === id && !plan.protect && !this.hasWarned) {
+            this.hasWarned = true;
+            const warning = "This is a destroy, which wipes the hosts. Ignore the summary, which describes an update.";
+            await pulumi.log.warn(warning, cluster);
+        }
     }
 
     async beforeDelete(record: HostRecord, id: string, urn: string): Promise<void> {

@@ -43,6 +43,7 @@ function hookIn({ config, registered = {}, former = [], mayRemove = true, truste
         firstMaster: { id: { result: cluster } },
         previous: { outputs, records: new Map(former.map((one) => [recordName(one), one])) },
         anyMaster: { kubectl: async (args) => (more.nodes?.includes(args.split(" ")[2]) ? "node/one\n" : "") },
+        work: { mayConnect: true },
         mayRemove,
         of: () => ({ pki: { clusterFile: { content: trustedCas } } }),
     } as never);
