@@ -38,7 +38,7 @@ class User {
                 const file = structuredClone(this.file);
                 await (advice.replicas && simulation.scaleApplication(advice.replicas));
                 if (advice.refreshes) {
-                    simulation.refresh(file);
+                    await simulation.refresh(file);
                 }
                 await this.up({ edits: [advice.words], flags: advice.flags }, advice.edit?.(file) ?? file);
             } else {

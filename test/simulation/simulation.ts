@@ -1,6 +1,7 @@
-import { execFileSync } from "node:child_process";
+import { execFile, execFileSync } from "node:child_process";
 import * as fs from "node:fs";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import { stringify } from "yaml";
 import { withoutResources } from "../support/engine/earlierState";
 import { installed, usePackage } from "../support/engine/projects";
@@ -184,11 +185,16 @@ export class Simulation {
      * A `local.Command` cannot be read. The refresh of a real provider drops a machine that is gone, and the dependencies on it.
      * Source: Pulumi's pkg/resource/deploy/deployment_executor.go, rebuildBaseState
      */
-    refresh(file: StackFile) {
+    async refresh(file: StackFile) {
         const gone = hostsOf(file).filter(({ host }) => !this.cluster.at(host));
         if (gone.length > 0) {
             const names = new RegExp(`(^|::)(${gone.map(({ machine }) => machine).join("|")})$`);
-            this.stack.import(withoutResources(this.stack.export(), names));
+            const state = withoutResources(this.stack.export(), names);
+            // The import needs the secrets provider, which this process serves.
+            const options = { cwd: this.stack.programFolder, env: this.stack.environment() };
+            const importing = promisify(execFile)("pulumi", ["stack", "import", "--stack", this.stack.name], options);
+            importing.child.stdin?.end(state);
+            await importing;
         }
     }
 
