@@ -8,7 +8,7 @@ import { unpackPublished } from "./officialDownload";
 import { type Piece, type Source, SourceRefused, type Workshop } from "./piece";
 
 /** The Go that everything is built with; exact, so that everybody's builds are alike. */
-export const goVersion = "1.26.8";
+export const goVersion = "1.27.5";
 
 /** Since this minor version (of Go 1) the go command fetches, verifies and runs the version that GOTOOLCHAIN names. */
 const fetchesToolchainsSince = 21;
@@ -49,7 +49,7 @@ function goEnvironment(toolchain: string): Record<string, string> {
     };
 }
 
-/** 26 for go1.26.8; 0 for anything that does not say so. */
+/** 27 for go1.27.5; 0 for anything that does not say so. */
 function goMinorVersion(command: string): number {
     const { stdout } = spawnSync(command, ["version"], {
         encoding: "utf8",

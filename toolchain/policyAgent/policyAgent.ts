@@ -6,9 +6,6 @@ import { pullImage } from "../kubernetes/registry";
 import { fileEntry } from "../kubernetes/tar";
 import type { Piece, Workshop } from "../piece";
 
-/** The module needs a newer Go than the project's. */
-const go = "go1.27.3";
-
 /** `images.tar` with kube-network-policies, for its long test. kubernetes/modules/wrap.sh has made the folder `module`. */
 export const policyAgentImage: Piece = {
     name: "policy-agent",
@@ -32,7 +29,6 @@ async function build(into: string, workshop: Workshop): Promise<void> {
         title: policyAgent.name,
         cpuSeconds: 200,
         cwd: join(__dirname, "module"),
-        env: { GOTOOLCHAIN: go },
         command: ["build", "-v", "-ldflags", "-s -w", "-o", program],
         packages: ["sigs.k8s.io/kube-network-policies/cmd/kube-network-policies/standard"],
     });
