@@ -1,5 +1,7 @@
-import { execFile } from "node:child_process";
+import { spawn } from "node:child_process";
 import { createHash, createHmac } from "node:crypto";
+import { once } from "node:events";
+import { text } from "node:stream/consumers";
 
 /** The settings of `snapshots.s3`. */
 export interface Bucket {
@@ -23,13 +25,9 @@ export interface StoredObject {
  * @throws Error with the reason
  */
 export async function listObjects(bucket: Bucket, after?: string): Promise<StoredObject[]> {
-    const { endpoint, prefix, secretAccessKey } = bucket;
-    if (!secretAccessKey) {
-        throw new Error("neither the state nor the stack's configuration has the secret s3SecretAccessKey");
-    }
+    const { prefix } = bucket;
     const query = `list-type=2&prefix=${encoded(prefix)}${after ? `&start-after=${encoded(after)}` : ""}`;
-    const url = new URL(`${endpoint.replace(/\/$/, "")}/${bucket.bucket}?${query}`);
-    const answer = await get(url, signedHeaders(url, bucket, new Date()));
+    const answer = await text(get(bucket, `?${query}`, ["--max-time", "60"]));
     if (!answer.includes("<ListBucket")) {
         const error = [element("Code", answer), element("Message", answer)].filter(Boolean).join(": ");
         throw new Error(error || "the answer is no list of objects");
@@ -45,6 +43,12 @@ export async function listObjects(bucket: Bucket, after?: string): Promise<Store
         throw new Error("the list does not continue");
     }
     return [...objects, ...(await listObjects(bucket, last))];
+}
+
+/** Reads an object. The stream fails with curl's reason. @param name its key without the prefix */
+export function readObject(bucket: Bucket, name: string): AsyncGenerator<Buffer> {
+    const path = `/${bucket.prefix}${name}`.split("/").map(encoded).join("/");
+    return get(bucket, path, ["--fail", "--speed-limit", "1", "--speed-time", "300"]);
 }
 
 /**
@@ -76,18 +80,34 @@ export function signedHeaders(
 }
 
 /** With curl, which knows this machine's proxies and CAs. The signature is not in the command line. */
-function get(url: URL, headers: Record<string, string>): Promise<string> {
-    const options = "--silent --show-error --globoff --connect-timeout 10 --max-time 60 --config -".split(" ");
+async function* get(bucket: Bucket, path: string, more: string[]): AsyncGenerator<Buffer> {
+    if (!bucket.secretAccessKey) {
+        throw new Error("neither the state nor the stack's configuration has the secret s3SecretAccessKey");
+    }
+    const url = new URL(`${bucket.endpoint.replace(/\/$/, "")}/${bucket.bucket}${path}`);
+    const headers = Object.entries(signedHeaders(url, bucket, new Date()));
     const settings = [
         `url = ${JSON.stringify(url.href)}`,
-        ...Object.entries(headers).map(([name, value]) => `header = ${JSON.stringify(`${name}: ${value}`)}`),
+        ...headers.map(([name, value]) => `header = ${JSON.stringify(`${name}: ${value}`)}`),
     ];
-    return new Promise((resolve, reject) => {
-        const { stdin } = execFile("curl", options, { maxBuffer: 2 ** 24 }, (error, stdout, stderr) =>
-            error ? reject(new Error(stderr.trim() || `curl cannot be run (${error.code})`)) : resolve(stdout),
-        );
-        stdin?.on("error", () => {}).end(settings.join("\n"));
-    });
+    const curl = spawn("curl", [
+        ..."--silent --show-error --globoff --connect-timeout 10 --config -".split(" "),
+        ...more,
+    ]);
+    const failure = Promise.all([text(curl.stderr), once(curl, "close")]).then(
+        ([said, [status]]) => status !== 0 && (said.trim() || `curl has ended with status ${status}`),
+        ({ code }: NodeJS.ErrnoException) => `curl cannot be run (${code})`,
+    );
+    curl.stdin.on("error", () => {}).end(settings.join("\n"));
+    try {
+        yield* curl.stdout;
+        const reason = await failure;
+        if (reason) {
+            throw new Error(reason);
+        }
+    } finally {
+        curl.kill();
+    }
 }
 
 function element(tag: string, xml: string): string {

@@ -1,3 +1,4 @@
+import { resolve } from "node:path";
 import { Command, InvalidArgumentError, Option } from "commander";
 import { commandLine } from "../config/commandLine";
 import { version } from "../package.json";
@@ -167,10 +168,18 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
         () => require("./recover/main"),
     )
         .option("--from <host>", "continues from this remaining master: the one with the newest data")
-        .option("--snapshot <name>", "restores this snapshot, on the host of --from or one that has it")
+        .option("--snapshot <name>", "restores this snapshot; default with --all-lost and --key: the newest upload")
+        .addOption(new Option("--all-lost", "lets 'pulumi up' create the masters again").conflicts("from"))
         .addOption(
-            new Option("--all-lost", "lets 'pulumi up' create the masters again").conflicts(["from", "snapshot"]),
+            new Option("--key <file>", "builds the cluster again in this empty stack, from the bucket and this key")
+                .conflicts(["from", "allLost", "state", "cluster"])
+                .argParser((file) => resolve(file)),
         )
+        .option(
+            "--rehearse <prefix>",
+            "with --key: rehearses on spare machines, with the uploads that have this prefix",
+        )
+        .option("--start-workloads", "with --rehearse: lets the restored workloads start")
         .addOption(
             new Option("--state", "takes the running cluster of the stack file into this empty stack").conflicts([
                 "from",
@@ -181,9 +190,12 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
         )
         .option("-y, --yes", "does not ask for confirmation")
         .hook("preAction", (own) => {
-            const { from, snapshot, allLost, state } = own.opts();
-            if (!from && snapshot === undefined && !allLost && !state) {
-                own.error("error: --from, --snapshot, --all-lost or --state is missing");
+            const { from, snapshot, allLost, state, key, rehearse, startWorkloads } = own.opts();
+            if ((rehearse !== undefined && !key) || (startWorkloads && rehearse === undefined)) {
+                own.error("error: --rehearse needs --key, and --start-workloads needs --rehearse");
+            }
+            if (!from && snapshot === undefined && !allLost && !state && !key) {
+                own.error("error: --from, --snapshot, --all-lost, --key or --state is missing");
             }
         });
 

@@ -17,6 +17,8 @@ export interface Snapshot extends Contents {
     kubernetes?: string;
     /** Why it cannot be restored; unknown for a stored one. */
     obstacle?: string;
+    /** Its key in the bucket, without the prefix. Only if this machine has listed it. */
+    object?: string;
 }
 
 export interface ListedSnapshots {
@@ -58,7 +60,7 @@ export async function storedSnapshots(bucket: Bucket): Promise<Snapshot[] | Erro
     try {
         const found = (await listObjects(bucket)).flatMap(({ name, size }) => {
             const time = /^(\d{4}-\d\d-\d\dT\d\d-\d\d-\d\dZ)\.tar(\.gz)?\.age$/.exec(name)?.[1];
-            return time ? [storedSnapshot(time, size)] : [];
+            return time ? [{ ...storedSnapshot(time, size), object: name }] : [];
         });
         return byContents(found);
     } catch (error) {

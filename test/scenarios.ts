@@ -46,6 +46,7 @@ export const parts: Record<string, string[]> = {
     ],
     adoptionAndCas: ["adopt", "adoptContainerd", "adoptOthers", "externalCa", "externalCaExpired", "certificates"],
     features: ["addons", "secrets", "verify", "servingCertificates", "oidc", "defragment", "leadership", "cisProfile"],
+    data: ["volumes", "fromBucket"],
     ciliumOperations: ["nftables", "failingAddons", "ciliumFromFlannel", "ciliumWithoutKubeProxy"],
 };
 
@@ -87,6 +88,7 @@ export const scenarios: Record<string, string> = {
         "A Deployment that starts slowly and has no disruption budget, in an upgrade, a round of reboots and the replacement of both workers. A network agent that does not return, and a webhook that refuses it",
     threeMachines:
         "[Three masters serve an application](serve-an-application.md) through Traefik and a virtual IP address: an upgrade, a round of reboots, a worker that joins and leaves, and a power cut on each machine",
+    data: "Claims that cannot be bound, `packages.extra`, local volumes on nodes that are lost, installed again or leave, and a rehearsal and two restores from the bucket",
     badDays:
         "Three masters forward SSH: probes, a long session while backends change, a pod on a load balancer's port, a dead nginx on the holder of the address, two `repair` commands at once, and a master that is cut off",
     slowLearner:

@@ -102,6 +102,7 @@ const furtherPieces: Record<string, string[]> = {
     conformance: [suitePiece],
     crashingKubelet: [previousBundle],
     externalCa: [previousBundle],
+    fromBucket: ["versitygw"],
     hosts: [previousBundle],
     lifeAfterUpdate: [previousBundle],
     loadBalancersOnMasters: [previousBundle],

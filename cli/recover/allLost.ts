@@ -7,22 +7,32 @@ import { onlyCluster } from "../stack/stack";
 import { notLostInWords } from "./notLost";
 import type { CommandOptions } from "./recover";
 import { type Restorable, restorableInWords } from "./restorable";
+import { withRestore } from "./restoreInState";
 import { controlPlaneOf } from "./restorePlan";
 import { surveyOf, surveyStep } from "./survey";
+import { openUpload, type Upload } from "./upload";
 import { withoutCluster, withoutControlPlane } from "./withoutNodes";
+
+export interface AllLostOptions extends CommandOptions {
+    /** The upload to restore, or "none". Default: the newest. */
+    snapshot?: string;
+}
 
 /** Number of workers that are asked whether the endpoint still leads to an API server. */
 const askedWorkers = 5;
 
 /**
- * Lets the next `pulumi up` create the cluster again on new hosts, with the same PKI, after all of its masters were lost.
+ * Lets the next `pulumi up` create the cluster again on new hosts, with the same PKI and from an upload, after all of its masters were lost.
  * Resets the other hosts that answer, and forgets all hosts in Pulumi's state. If an external etcd still runs, it and the
  * workers stay as they are, and only the control plane is created again.
  * @returns the exit status
  * @throws Error if a part of the old control plane answers
  */
-export async function forgetLostCluster({ agreed, say, stack }: CommandOptions): Promise<number> {
+export async function forgetLostCluster({ agreed, say, stack, snapshot }: AllLostOptions): Promise<number> {
     const cluster = onlyCluster(await stack.clusters(say));
+    if (cluster.isRehearsal) {
+        throw new Error("This cluster is a rehearsal. Begin another one in a new stack. Nothing was changed.");
+    }
     if (cluster.adopted) {
         throw new Error(
             "This command supports an adopted cluster only after a run with 'adoption: managed': before that, the stack may lack its settings. Nothing was changed.",
@@ -39,6 +49,7 @@ export async function forgetLostCluster({ agreed, say, stack }: CommandOptions):
     const lost = hasEtcd ? masters : controlPlane;
     refuseTroubled(lost, answers);
     const stored = hasEtcd ? undefined : await snapshotsInBucket(cluster);
+    const upload = hasEtcd ? undefined : await uploadToRestore(cluster, stored, snapshot, say);
     const answering = cluster.etcdHosts.filter(({ name }) => !hasEtcd && "stdout" in (answers.get(name) as Outcome));
     const local = (await listSnapshots(answering, say)).snapshots.filter(({ host }) => host);
     say(
@@ -55,9 +66,8 @@ export async function forgetLostCluster({ agreed, say, stack }: CommandOptions):
                 : [
                       "If they run or come back, there are two clusters with the same CA.",
                       "Other hosts that answer are reset. The next pulumi up creates the cluster again, on the hosts in the configuration.",
-                      "It is empty until you restore a snapshot.",
                       "",
-                      ...restorableInWords(stored, local),
+                      ...restorableInWords(stored, local, upload),
                   ]),
             "",
         ].join("\n"),
@@ -77,13 +87,47 @@ export async function forgetLostCluster({ agreed, say, stack }: CommandOptions):
         say(["These hosts were not reset. Wipe their disks before you use them again.", ...failed].join("\n"));
     }
     const names = masters.map(({ name }) => name);
+    const record = upload && {
+        snapshot: upload.snapshot.name,
+        prefix: cluster.bucket?.prefix ?? "",
+        keys: upload.keys,
+    };
     stack.changeState((present) =>
-        hasEtcd ? withoutControlPlane(present, cluster.name, names) : withoutCluster(present, cluster.name),
+        hasEtcd
+            ? withoutControlPlane(present, cluster.name, names)
+            : withRestore(withoutCluster(present, cluster.name, upload?.releases), cluster.name, record),
     );
-    const newest = (Array.isArray(stored) && stored[0]?.name) || "NAME";
-    const restore = hasEtcd ? "" : `, and '${commandLine("recover", `--snapshot ${newest}`)}'`;
+    const restore =
+        hasEtcd || upload
+            ? ""
+            : `. To restore a snapshot afterwards, run '${commandLine("recover", "--snapshot NAME")}'`;
     say(`Set the new hosts in the configuration. Then run 'pulumi up'${restore}.`);
     return 0;
+}
+
+/** @throws Error if the bucket may have one that cannot be read: an empty cluster would start the add-ons without their data */
+async function uploadToRestore(
+    { bucket, snapshotKey }: ClusterInState,
+    stored: Restorable,
+    name: string | undefined,
+    say: (words: string) => void,
+): Promise<Upload | undefined> {
+    if (name === "none") {
+        return undefined;
+    }
+    const ifEmpty = "To create an empty cluster instead, add '--snapshot none'.";
+    if (bucket && stored instanceof Error) {
+        throw new Error(`The ${stored.message}\nFix that. ${ifEmpty} Nothing was changed.`);
+    }
+    if (bucket && snapshotKey && Array.isArray(stored) && stored.length > 0) {
+        return openUpload({ bucket, stored, name, identities: [snapshotKey], say }).catch(({ message }: Error) => {
+            throw new Error(`${message}\n${ifEmpty}`);
+        });
+    }
+    if (name !== undefined) {
+        throw new Error(`No bucket is known to have the snapshot ${name}. ${ifEmpty} Nothing was changed.`);
+    }
+    return undefined;
 }
 
 async function snapshotsInBucket({ applied, bucket }: ClusterInState): Promise<Restorable> {

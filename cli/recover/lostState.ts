@@ -98,7 +98,7 @@ export async function recoverState({ agreed, say, stack }: CommandOptions): Prom
             facts,
             secrets,
             ofSnapshots,
-            releases: releasesIn(api, plan),
+            releases: releasesIn(api.release, plan),
         });
     });
     say("The state has the cluster's keys.");

@@ -84,8 +84,8 @@ export interface Release {
     namespace: string;
 }
 
-/** Those that the cluster has. */
-export function releasesIn({ release: present }: Ownership, plan: ClusterPlan): Release[] {
+/** Those that the cluster has. @param present NAMESPACE/NAME */
+export function releasesIn(present: string[], plan: ClusterPlan): Release[] {
     const charts = [
         ...(plan.network.cni === "cilium" ? [{ ...cilium(plan), resource: "network" }] : []),
         ...plan.addons.filter(({ chart }) => chart).map((addon) => ({ ...addon, resource: `listed-${addon.name}` })),

@@ -162,7 +162,7 @@ function otherNetwork(plan: ClusterPlan, objects: KubernetesObject[], api: Owner
     const { cni } = plan.network;
     const has =
         cni === "cilium"
-            ? releasesIn(api, plan).some(({ resource }) => resource === "network")
+            ? releasesIn(api.release, plan).some(({ resource }) => resource === "network")
             : inCluster(api, objects).some(({ object }) => objects.includes(object));
     return has || cni === "none"
         ? []

@@ -10,7 +10,7 @@ import type { KeysOfSnapshots } from "./keysOnHosts";
 import type { Release } from "./ownership";
 
 /** The fields that are read or written here of a resource in the JSON of `pulumi stack export`. */
-interface Resource {
+export interface Resource {
     urn: string;
     type: string;
     custom: boolean;
@@ -22,7 +22,7 @@ interface Resource {
     outputs?: Record<string, unknown>;
 }
 
-interface Exported {
+export interface Exported {
     deployment: { resources?: Resource[]; secrets_providers?: unknown };
 }
 
@@ -42,6 +42,8 @@ export interface NewState {
     ofSnapshots?: KeysOfSnapshots;
     /** Default: none. */
     releases?: Release[];
+    /** Set if the cluster is still to be created, so that no resource has to find its host. */
+    isComplete?: boolean;
 }
 
 /**
@@ -51,25 +53,47 @@ export interface NewState {
  * @throws Error otherwise, or if the state could not have secrets
  */
 export function earlierRecovery(exported: string, stack: string): { id: string; formerId?: string } | undefined {
-    const { resources = [], secrets_providers: encryption } = (JSON.parse(exported) as Exported).deployment;
+    const { resources = [] } = (JSON.parse(exported) as Exported).deployment;
     const facts = resources.find(({ type, urn }) => type === stashType && nameInUrn(urn).endsWith("-recovered"));
     const id = resources.find(({ type }) => type === idType)?.id;
     if (facts && id) {
         return { id, formerId: (facts.outputs?.output as RecoveredFacts | undefined)?.formerId };
     }
-    const newStack = (options = ""): string =>
-        `run 'pulumi stack rm --force --preserve-config ${stack}' and 'pulumi stack init ${stack}${options}'`;
-    if (resources.some(({ type }) => type !== stackType && !type.startsWith("pulumi:providers:"))) {
+    if (!isEmptyState(exported)) {
         throw new Error(
-            `The state of the stack ${stack} is not empty. Nothing was changed.\nIf it has only what a refused 'pulumi up' has left, or if it is damaged: keep a copy ('pulumi stack export'), ${newStack()}, then run this again. Do not run 'pulumi destroy'.`,
+            `The state of the stack ${stack} is not empty. Nothing was changed.\nIf it has only what a refused 'pulumi up' has left, or if it is damaged: keep a copy ('pulumi stack export'), ${newStack(stack)}, then run this again. Do not run 'pulumi destroy'.`,
         );
     }
-    if (!encryption) {
-        throw new Error(
-            `The state of the stack ${stack} names no secrets provider, so it cannot encrypt the keys. Nothing was changed.\nA new stack on Pulumi Cloud has none, nor has one of an old CLI. Set PULUMI_CONFIG_PASSPHRASE, ${newStack(" --secrets-provider passphrase")}, set the stack's secrets again, then run this again. After the next 'pulumi up', 'pulumi stack change-secrets-provider default' returns to Pulumi Cloud's key.`,
-        );
-    }
+    requireSecretsProvider(exported, stack);
     return undefined;
+}
+
+export function isEmptyState(exported: string): boolean {
+    const { resources = [] } = (JSON.parse(exported) as Exported).deployment;
+    return resources.every(({ type }) => type === stackType || type.startsWith("pulumi:providers:"));
+}
+
+/** @throws Error if the state could not have secrets */
+export function requireSecretsProvider(exported: string, stack: string): void {
+    if (!(JSON.parse(exported) as Exported).deployment.secrets_providers) {
+        throw new Error(
+            `The state of the stack ${stack} names no secrets provider, so it cannot encrypt the keys. Nothing was changed.\nA new stack on Pulumi Cloud has none, nor has one of an old CLI. Set PULUMI_CONFIG_PASSPHRASE, ${newStack(stack, " --secrets-provider passphrase")}, set the stack's secrets again, then run this again. After the next 'pulumi up', 'pulumi stack change-secrets-provider default' returns to Pulumi Cloud's key.`,
+        );
+    }
+}
+
+function newStack(stack: string, options = ""): string {
+    return `run 'pulumi stack rm --force --preserve-config ${stack}' and 'pulumi stack init ${stack}${options}'`;
+}
+
+/**
+ * The fields of a Helm release that exists in the cluster, and that the next run upgrades. Helm refuses to install it again, and
+ * Pulumi's import would write its values to the state in plain text.
+ * Source: pulumi-kubernetes, provider/pkg/provider/helm_release.go, checkpointRelease
+ */
+export function existingRelease(namespace: string, name: string): Pick<Resource, "id" | "inputs" | "outputs"> {
+    const inputs = { name, namespace };
+    return { id: `${namespace}/${name}`, inputs, outputs: { ...inputs, __inputs: storedSecret(inputs) } };
 }
 
 /**
@@ -79,7 +103,7 @@ export function earlierRecovery(exported: string, stack: string): { id: string; 
  */
 export function recoveredState(
     exported: string,
-    { project, stack, id, outputs, facts, secrets, ofSnapshots, releases = [] }: NewState,
+    { project, stack, id, outputs, facts, secrets, ofSnapshots, releases = [], isComplete }: NewState,
 ): string {
     const urn = (types: string[], name: string): string =>
         `urn:pulumi:${stack}::${project}::${types.join("$")}::${name}`;
@@ -132,8 +156,6 @@ export function recoveredState(
         inputs: settings,
         outputs: settings,
     };
-    // Helm refuses to install a release again, and Pulumi's import would write its values to the state in plain text.
-    // Source: pulumi-kubernetes, provider/pkg/provider/helm_release.go, checkpointRelease
     const release = ({ resource, name, namespace }: Release): Resource => ({
         ...custom(
             [clusterType, addonsType, "kubernetes:helm.sh/v3:Release"],
@@ -141,9 +163,7 @@ export function recoveredState(
             addons,
             kubernetes,
         ),
-        id: `${namespace}/${name}`,
-        inputs: { name, namespace },
-        outputs: { name, namespace, __inputs: storedSecret({ name, namespace }) },
+        ...existingRelease(namespace, name),
         deletedWith: uuid.urn,
     });
     const state = JSON.parse(exported) as Exported;
@@ -155,6 +175,7 @@ export function recoveredState(
         founding,
         { ...uuid, id, outputs: { id, result: id } },
         stash(recoveredNames(stack).facts, facts),
+        ...(isComplete ? [stash(recoveredNames(stack).done, true)] : []),
         ...Object.entries(secrets).map(([name, value]) => stash(name, storedSecret(value))),
         ...(snapshotKey ? [bytes(snapshotKeyName(stack), snapshotKey)] : []),
         ...(retired.length > 0 ? [stash(`${stack}-${retiredKeysRecord}`, storedSecret(retired))] : []),

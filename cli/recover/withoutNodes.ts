@@ -6,11 +6,13 @@ import { etcdMemberType, masterType, workerType } from "../../components/pulumi/
 import { stashType, stepTypes } from "../../components/pulumi/pluginTypes";
 import { clusterStepResource, kindOf, kinds } from "../../components/pulumi/resourceNames";
 import { parseUrn } from "../../components/pulumi/urn";
+import { existingRelease } from "./recoveredState";
 
 /** The fields that are read or changed here of a resource in the JSON of `pulumi stack export`. */
 interface Resource {
     urn: string;
     type: string;
+    id?: string;
     parent?: string;
     dependencies?: string[];
     propertyDependencies?: Record<string, string[]>;
@@ -38,13 +40,17 @@ export function withoutNodes(exported: string, cluster: string, names: string[])
 /**
  * Returns a stack's state in which the cluster was never created, except for its PKI, its id and its settings. The next
  * `pulumi up` creates it on the hosts in the configuration.
+ * @param releases those of Helm that it is going to have from a snapshot: NAMESPACE/NAME
  */
-export function withoutCluster(exported: string, cluster: string): string {
+export function withoutCluster(exported: string, cluster: string, releases: string[] = []): string {
     const records = [`${cluster}-init-host`, `${cluster}-etcd-init-host`];
+    const returns = ({ type, id = "" }: Resource): boolean =>
+        type === "kubernetes:helm.sh/v3:Release" && releases.includes(id);
     return without(
         exported,
         cluster,
-        ({ urn, type }) =>
+        ({ urn, type, id }) =>
+            !returns({ urn, type, id }) &&
             nameInUrn(urn).startsWith(`${cluster}-`) &&
             !parseUrn(urn).types.includes(pkiType) &&
             (stepTypes.includes(type) ||
@@ -53,6 +59,9 @@ export function withoutCluster(exported: string, cluster: string): string {
                 type === manifestType || // it records the Jobs that have run
                 (type === stashType && urn.endsWith("-machine")) ||
                 records.includes(nameInUrn(urn))),
+        // The snapshot may have an older revision.
+        (one) =>
+            returns(one) ? { ...one, ...existingRelease(...(String(one.id).split("/") as [string, string])) } : one,
     );
 }
 
@@ -97,6 +106,7 @@ function without(
     exported: string,
     cluster: string,
     isDropped: (resource: Resource, parentType: string) => boolean,
+    changed = (resource: Resource): Resource => resource,
 ): string {
     const state = JSON.parse(exported) as { deployment: { resources: Resource[] } };
     const { resources } = state.deployment;
@@ -118,6 +128,7 @@ function without(
     const left = (urns: string[]) => urns.filter((urn) => !dropped.has(urn));
     state.deployment.resources = resources
         .filter(({ urn }) => !dropped.has(urn))
+        .map((one) => (isInCluster(one) ? changed(one) : one))
         .map(({ dependencies, propertyDependencies, deletedWith, ...resource }) => ({
             ...resource,
             ...(dependencies && { dependencies: left(dependencies) }),

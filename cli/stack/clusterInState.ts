@@ -2,6 +2,7 @@ import type { types } from "@pulumi/command";
 import type { AppliedConfig } from "../../components/cluster/clusterRecord";
 import type { PreviousCluster } from "../../components/cluster/previousCluster";
 import { clustersIn, previousCluster } from "../../components/cluster/previousCluster";
+import { restoreRecordOf } from "../../components/cluster/restore";
 import { snapshotKeyResource } from "../../components/etcd/snapshotStore";
 import { ageKey } from "../../components/hostFiles/ageKey";
 import type { Role } from "../../components/hostFiles/hostSettings";
@@ -55,6 +56,7 @@ export interface ClusterInState {
     /** What each paused worker lacks, by its name. */
     lacks?: Record<string, string[]>;
     adopted?: true;
+    isRehearsal?: true;
     /** Set if etcd does not run on the masters, also if the user has set it up. */
     hasExternalEtcd?: true;
 }
@@ -116,6 +118,7 @@ function forCommands(previous: PreviousCluster, state: Record<string, StoredReso
         ...(key && { snapshotKey: ageKey(Buffer.from(key, "base64")).identity }),
         ...(applied && { applied }),
         ...(newestConfig && { newestConfig }),
+        ...(restoreRecordOf(previous)?.rehearsal && { isRehearsal: true }),
         ...(previous.isAdopted && { adopted: true }),
         ...([...hosts.keys()].some((host) => has(host, ["check-etcd"])) && {
             hasExternalEtcd: true,

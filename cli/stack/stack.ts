@@ -1,3 +1,4 @@
+import { spawnSync } from "node:child_process";
 import { format } from "node:util";
 import { addMissingS3Secret } from "../../components/migrations/4-s3Secret";
 import { possibleSecrets, secretsInStackFile } from "../../config/clusterSecrets";
@@ -108,6 +109,11 @@ export class Stack {
 
     changeState(edited: (state: string) => string): void {
         this.pulumi(["stack", "import"], edited(this.state()));
+    }
+
+    /** Runs `pulumi up` on this terminal, and returns its exit status. */
+    up(): number {
+        return spawnSync("pulumi", ["up", "--yes", "--skip-preview", ...this.flags], { stdio: "inherit" }).status ?? 1;
     }
 
     private allClusters(): ClusterInState[] {

@@ -65,6 +65,8 @@ export interface AddonsArgs {
     prepared: pulumi.Resource[];
     /** The masters have the configured version, settings and endpoint. */
     reconciled?: pulumi.Resource[];
+    /** In a restored cluster, the user's add-ons wait until it admits their pods. */
+    admitsPods?: Promise<pulumi.Resource>;
     nodes: LabelledNode[];
     /** Workers whose labels stay as they are. Default: none. */
     paused?: { config: { name: string }; joined?: pulumi.Resource }[];
@@ -201,6 +203,7 @@ export class Addons extends pulumi.ComponentResource {
                 ...reconciled,
                 ...(index === 0 ? this.podNetwork : this.listed.slice(-1)),
                 ...joins,
+                ...(this.args.admitsPods ? [this.args.admitsPods] : []),
             ];
             const valuesFrom = `cluster.addons[${index}].values`;
             this.listed.push(

@@ -23,6 +23,7 @@ import { findPrevious, pastOf } from "./clusterPast";
 import type { AppliedConfig } from "./clusterRecord";
 import type { PreviousCluster } from "./previousCluster";
 import { Recovery } from "./recovery";
+import { asRehearsal, type Restore, restoreOf } from "./restore";
 import { chooseRunner, type Runner } from "./runnerChoice";
 
 export interface KubeadmClusterArgs extends ClusterConfig, SshSecrets {
@@ -56,6 +57,7 @@ export interface ClusterInputs extends Pick<KubeadmClusterArgs, "unknown" | "etc
     /** Those of them that stand for its machine. */
     ownSources: Map<string, pulumi.Resource[]>;
     recovery?: Recovery;
+    restore?: Restore;
     /** Of the whole stack, as the last run has left it. */
     state: ResourceOutputs;
     previous: PreviousCluster;
@@ -87,10 +89,11 @@ export function readInputs(name: string, args: KubeadmClusterArgs, opts?: pulumi
     const previous = findPrevious(state, name, configured, opts?.aliases);
     const defaults = safeDefaults(config, () => pastOf(configured, previous, state, recovery));
     const planned = loggingRequests(authenticating(refusingRevokedNodes({ ...configured, ...defaults })));
-    const plan = recovery?.withRouterId(planned) ?? planned;
+    const restore = restoreOf(previous, planned);
+    const plan = asRehearsal(recovery?.withRouterId(planned) ?? planned, restore);
     recovery?.refuseNewEtcdMembers(plan);
     requireEtcdClientKey(plan, etcdClientKey);
-    requireSecretAccessKey(plan, s3SecretAccessKey);
+    requireSecretAccessKey(planned, s3SecretAccessKey);
     const runner = chooseRunner(plan, previous.steps);
     const secrets = { sshPrivateKey, sshPrivateKeyPassword, sudoPassword, sudoPasswords };
     const access = new SshAccess(plan, secrets, machines, runner.name);
@@ -110,6 +113,7 @@ export function readInputs(name: string, args: KubeadmClusterArgs, opts?: pulumi
         ownSources: new Map(Object.entries({ ...machines, ...ownMachines })),
         unknown,
         recovery,
+        restore,
         state,
         previous: recovery?.complete(previous) ?? previous,
         migration: new StateMigration(state),

@@ -9,6 +9,7 @@ import { initPeers } from "../hostFiles/initPeers";
 import { initConfiguration } from "../hostFiles/kubeadmConfiguration";
 import { joinArguments } from "../hostFiles/maintenanceSettings";
 import type { BackEnd } from "../hostFiles/nginxConfiguration";
+import type { RestoredFiles } from "../nodes/clusterContext";
 import { InitHost } from "../nodes/initHost";
 import type { JoiningMaster } from "../nodes/joiningMaster";
 import { encryptionFiles } from "../pki/encryptionKeys";
@@ -24,6 +25,7 @@ export interface InitArgs {
     masters: JoiningMaster[];
     pki: Pki;
     encryption?: pulumi.Output<string>;
+    restored?: RestoredFiles;
     /** Every master reaches its etcd, and the load balancer forwards to the master that initializes. */
     after: pulumi.Resource[];
 }
@@ -86,7 +88,7 @@ export class FirstMaster extends pulumi.ComponentResource {
      * Initializes the cluster, or adopts it.
      * @returns the step that all later steps depend on
      */
-    run({ masters, pki, encryption, after }: InitArgs): HostStep {
+    run({ masters, pki, encryption, restored, after }: InitArgs): HostStep {
         const { plan, initHost } = this;
         const files = (on: JoiningMaster) =>
             pulumi.secret(
@@ -95,12 +97,14 @@ export class FirstMaster extends pulumi.ComponentResource {
                         pki.clusterFile,
                         initHost.settings,
                         plan.adopted ? adopting(plan, pki) : initializing(plan, on, pki, encryption),
+                        restored?.forMaster ?? [],
+                        (plan.etcd.topology === "stacked" && restored?.forEtcd) || [],
                     ])
-                    .apply(([clusterFile, settings, more]) => [
+                    .apply(([clusterFile, settings, ...more]) => [
                         clusterFile,
                         settings,
                         ...(plan.adopted ? [] : [initPeers(plan, "cluster")]),
-                        ...more,
+                        ...more.flat(),
                     ]),
             );
         const inputs = (on: JoiningMaster): StepInputs => ({ args: joinArguments(plan), files: files(on) });

@@ -10,9 +10,12 @@ import { encryptAgain } from "./phases/encryptAgain";
 import { finishRecovery } from "./phases/finishRecovery";
 import { finishRollback } from "./phases/finishRollback";
 import { forgetLostNodes } from "./phases/forgetLostNodes";
+import { freeLeavingClaims } from "./phases/freeLeavingClaims";
+import { freeLostClaims } from "./phases/freeLostClaims";
 import { grantAccess } from "./phases/grantAccess";
 import { grantAdminGroups } from "./phases/grantAdminGroups";
 import { guardDeletion } from "./phases/guardDeletion";
+import { guardMissingData } from "./phases/guardMissingData";
 import { initializeCluster } from "./phases/initializeCluster";
 import { installAddons } from "./phases/installAddons";
 import { joinMasters } from "./phases/joinMasters";
@@ -32,6 +35,7 @@ import { setBackEnds } from "./phases/setBackEnds";
 import { showProgress } from "./phases/showProgress";
 import { snapshotOnNewMaster } from "./phases/snapshotOnNewMaster";
 import { stageMasters } from "./phases/stageMasters";
+import { startRestoredPods } from "./phases/startRestoredPods";
 import { uncordonAbandonedDrains } from "./phases/uncordonAbandonedDrains";
 import { updateKubeadmAddons } from "./phases/updateKubeadmAddons";
 import { updateMasters } from "./phases/updateMasters";
@@ -56,6 +60,7 @@ const preparation: Phase[] = [
     stageMasters,
     grantAccess,
     prepareWorkers,
+    guardMissingData,
 ];
 
 const update: Phase[] = [updateMasters, joinMasters, updateKubeadmAddons, updateWorkers];
@@ -76,6 +81,8 @@ const completion: Phase[] = [
     publishCaBundle,
     keepPausedWorkers,
     joinWorkers,
+    freeLostClaims,
+    startRestoredPods,
     setBackEnds,
     drainNodes,
     upgradeContainerd,
@@ -96,6 +103,7 @@ const afterSteps: Task[] = [
     recordCompletion,
     checkLocalVolumes,
     drainLeavingNodes,
+    freeLeavingClaims,
     snapshotOnNewMaster,
 ];
 

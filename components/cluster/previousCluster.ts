@@ -112,6 +112,8 @@ export interface ChangeRecord {
     hosts: Record<string, string>;
     /** The workers whose machines have changed, and that no rollout may count on until they are Ready. */
     takenOut?: string[];
+    /** Digest of `allowLossOf`. A run with other names has work to do, even if no step runs. */
+    consent?: string;
     /** Endpoint and CA phase of the last complete run. Every node has reached at least these. */
     from?: Foundations;
 }

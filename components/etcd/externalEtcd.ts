@@ -93,10 +93,10 @@ export class ExternalEtcd extends pulumi.ComponentResource {
 
     /** Starts the first member, once in the life of the cluster. */
     private startFirstMember(initHost: InitHost, members: EtcdMember[], dependsOn: pulumi.Resource[]): HostStep {
-        const { plan, pki } = this.args;
+        const { plan, pki, restored } = this.args;
         const files = pulumi
-            .all([pki.clusterFile, initHost.settings])
-            .apply(([clusterFile, settings]) => [clusterFile, settings, initPeers(plan, "etcd")]);
+            .all([pki.clusterFile, initHost.settings, restored?.forEtcd ?? []])
+            .apply(([clusterFile, settings, data]) => [clusterFile, settings, initPeers(plan, "etcd"), ...data]);
         const inputs = { args: joinArguments(plan), files };
         return initHost.stepOnce("etcd-found", members, () => inputs, { parent: this, dependsOn });
     }

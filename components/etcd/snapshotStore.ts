@@ -5,6 +5,7 @@ import { ConfigError } from "../../config/validation/configError";
 import { ageKey } from "../hostFiles/ageKey";
 import { shellSettings } from "../hostFiles/hostSettings";
 import { type EncryptionKey, keyRing } from "../hostFiles/keyRing";
+import { uploadedCluster } from "../hostFiles/uploadedCluster";
 import { irreplaceable } from "../pulumi/irreplaceable";
 import type { Host } from "../ssh/host";
 
@@ -24,6 +25,8 @@ export interface SnapshotKeys {
     snapshotKey: pulumi.Output<string>;
     /** All that data in etcd may need. */
     encryptionKeys: pulumi.Output<EncryptionKey[]>;
+    /** As `UploadedCluster` has it. */
+    pki: pulumi.Output<Record<string, string>>;
 }
 
 /** Name of the resource with the key that decrypts stored snapshots, without that of the cluster. */
@@ -38,7 +41,7 @@ export function createSnapshotKey(cluster: string, opts: pulumi.CustomResourceOp
 
 /**
  * Lets the hosts store their snapshots in S3. They encrypt them for the cluster's snapshot key and for the user's recipients, and
- * add the keys of the data in them.
+ * add the keys of the data in them, and what builds the cluster again.
  */
 export function storeSnapshots(
     { cluster, plan, secretAccessKey, keys, members }: SnapshotStoreArgs,
@@ -49,29 +52,41 @@ export function storeSnapshots(
         return;
     }
     const files = pulumi
-        .all([keys.snapshotKey, keys.encryptionKeys, secretAccessKey])
-        .apply(([own, ofData, secret = ""]) => [
+        .all([keys.snapshotKey, keys.encryptionKeys, keys.pki, secretAccessKey])
+        .apply(([own, ofData, pki, secret]) => [
             {
                 path: "/etc/kubeadm-ha/snapshot-store.conf.new",
                 mode: "0600",
                 content: shellSettings({
-                    S3_ENDPOINT: s3.endpoint.replace(/\/$/, ""),
-                    S3_BUCKET: s3.bucket,
-                    S3_REGION: s3.region,
-                    S3_PREFIX: s3.prefix ?? `${cluster}/`,
-                    S3_ACCESS_KEY: s3.accessKeyId,
-                    S3_SECRET_KEY: secret,
-                    S3_DAYS: String(s3.keepDays),
+                    ...storeSettings({ ...s3, prefix: s3.prefix ?? `${cluster}/` }, secret),
                     RECIPIENTS: [ageKey(Buffer.from(own, "base64")).recipient, ...recipients].join(" "),
                 }),
             },
             ...(ofData.length > 0
                 ? [{ path: "/run/kubeadm-ha/key-ring.yaml", mode: "0600", content: keyRing(ofData) }]
                 : []),
+            {
+                path: "/run/kubeadm-ha/cluster.json",
+                mode: "0600",
+                content: JSON.stringify(uploadedCluster(plan, pki, own)),
+            },
         ]);
     for (const { host, joined } of members) {
         host.register("store-snapshots", { files: pulumi.secret(files) }, { ...opts, dependsOn: joined });
     }
+}
+
+/** The variables of hosts/lib/etcd/s3.sh. */
+export function storeSettings(s3: NonNullable<ClusterPlan["snapshots"]["s3"]>, secret = ""): Record<string, string> {
+    return {
+        S3_ENDPOINT: s3.endpoint.replace(/\/$/, ""),
+        S3_BUCKET: s3.bucket,
+        S3_REGION: s3.region,
+        S3_PREFIX: s3.prefix ?? "",
+        S3_ACCESS_KEY: s3.accessKeyId,
+        S3_SECRET_KEY: secret,
+        S3_DAYS: String(s3.keepDays),
+    };
 }
 
 /** @throws ConfigError if snapshots are stored, but the secret of the access key is missing */

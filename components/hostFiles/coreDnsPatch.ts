@@ -7,14 +7,23 @@ import type { DeliveredFile } from "./delivery";
  * Ready before all others, so both pods would run there and stay. None if there is only one node for them, or if the user
  * patches the Deployment. The next `kubeadm upgrade` replaces the Deployment; its pods then find several nodes.
  */
-export function coreDnsPatch({ masters, workers, kubeadm }: ClusterPlan): DeliveredFile[] {
-    const patches = [kubeadm, ...masters.map((master) => master.kubeadm)].flatMap((one) => Object.keys(one.patches));
-    const nodes = [...masters, ...workers.filter(({ taints }) => !taints?.length)];
-    if (nodes.length < 2 || patches.some((name) => targetOf(name) === "corednsdeployment")) {
+export function coreDnsPatch(plan: ClusterPlan): DeliveredFile[] {
+    const nodes = [...plan.masters, ...plan.workers.filter(({ taints }) => !taints?.length)];
+    if (nodes.length < 2 || patchesCoreDns(plan)) {
         return [];
     }
     const apart = { labelSelector: { matchLabels: { "k8s-app": "kube-dns" } }, topologyKey: "kubernetes.io/hostname" };
-    const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [apart] } };
-    const content = JSON.stringify({ spec: { template: { spec: { affinity } } } });
-    return [{ path: "/var/lib/kubeadm-ha/coredns-patch.json", mode: "0644", content }];
+    return [{ path: "/var/lib/kubeadm-ha/coredns-patch.json", mode: "0644", content: withAntiAffinity([apart]) }];
+}
+
+/** Whether the user does. */
+export function patchesCoreDns({ masters, kubeadm }: ClusterPlan): boolean {
+    const patches = [kubeadm, ...masters.map((master) => master.kubeadm)].flatMap((one) => Object.keys(one.patches));
+    return patches.some((name) => targetOf(name) === "corednsdeployment");
+}
+
+/** The patch of a Deployment. @param terms null removes them */
+export function withAntiAffinity(terms: object[] | null): string {
+    const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: terms } };
+    return JSON.stringify({ spec: { template: { spec: { affinity } } } });
 }

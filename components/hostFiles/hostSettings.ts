@@ -13,6 +13,7 @@ import type {
 import { hasBothFamilies } from "../../config/schema/families";
 import { bindPortOf, splitHostAndPort } from "../../config/schema/formats";
 import { nodeAddress } from "../../config/schema/nodeAddress";
+import { poolOf } from "../../config/schema/pool";
 import { rollBackFrom } from "../../config/upgradePolicy";
 import type { Role } from "../pulumi/steps";
 import type { DeliveredFile } from "./delivery";
@@ -36,6 +37,7 @@ export function hostSettings(name: string, role: Role, cluster: ClusterPlan, nod
     const ignored = (node?.kubeadm.nodeRegistration?.ignorePreflightErrors ?? []) as string[];
     const address = node && nodeAddress(node);
     const newer = node && rollBackFrom(plan);
+    const extra = node ? [...(plan.packages.extra ?? []), ...(poolOf(plan, node).packages?.extra ?? [])] : [];
     const balancer = node ? undefined : plan.loadBalancers.find((host) => host.name === name);
     const settings = {
         NODE_NAME: name,
@@ -52,6 +54,7 @@ export function hostSettings(name: string, role: Role, cluster: ClusterPlan, nod
             : {}),
         ...(balancer ? balancerSettings(balancer, plan) : {}),
         ...(node ? podSettings(plan) : {}),
+        ...(extra.length > 0 ? { EXTRA_PACKAGES: extra.join(" ") } : {}),
         ...(newer ? { ROLL_BACK_FROM: newer } : {}),
         ...(address ? { ANNOUNCED_IP: address } : {}),
         ...(node?.nodeIp && hasBothFamilies(node.nodeIp) ? { DUAL_STACK_IPS: node.nodeIp } : {}),

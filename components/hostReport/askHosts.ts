@@ -38,7 +38,7 @@ export const clusterScripts: string[] = ["cluster.sh", "nodes.template", "pods.t
 /** Asks for the state of a host. */
 export const state: Question<HostAnswer> = {
     script: "status/status.sh",
-    scripts: withLibraries([...clusterScripts, "status/status.sh", "status/taken-ports.sh"]),
+    scripts: withLibraries([...clusterScripts, "status/claims.template", "status/status.sh", "status/taken-ports.sh"]),
     report: /^fact\tmembership\t/m,
     parse: parseAnswer,
 };

@@ -4,6 +4,7 @@ import type { Place, WantedNode } from "../hostFiles/places";
 import type { FailedAt } from "../ssh/failure";
 import type { Symptom } from "../ssh/symptom";
 import type { AskedHost } from "./askHosts";
+import { type ClaimProblem, claimProblems } from "./claims";
 import { type PortStatus, portsOf } from "./forwardedPorts";
 import { type Difference, type HostAnswer, type NodeAnswer, parseAnswer, wordsOf } from "./hostAnswer";
 import {
@@ -32,6 +33,8 @@ export interface ClusterStatus {
     lastSnapshot?: string;
     /** Undefined if no API server answers. "unread": one lists the Nodes, but not the workloads. */
     podNetwork?: PodNetwork | "unread";
+    /** The PersistentVolumeClaims that no pod can use. Undefined if there are none. */
+    claims?: ClaimProblem[];
     hosts: HostStatus[];
     /** Whether a master has listed the Nodes. */
     listsNodes: boolean;
@@ -107,7 +110,12 @@ export interface NodeStatus extends Pick<NodeAnswer, "version" | "cordoned" | "c
     differences: string[];
     /** The same, for programs. */
     details: NodeDifference[];
+    /** Set until the cloud controller has initialized it. */
+    awaitsCloud?: true;
 }
+
+/** Source: k8s.io/cloud-provider, api/well_known_taints.go */
+const cloudTaint = "node.cloudprovider.kubernetes.io/uninitialized";
 
 export interface EtcdStatus {
     answers: boolean;
@@ -165,6 +173,8 @@ export function statusOf(
     const withNetwork = answers.find(({ facts }) => facts["pod-network"] === "read");
     const isUnread = answers.some(({ facts }) => facts["pod-network"] === "unread");
     const podNetwork = withNetwork ? podNetworkOf(plan, withNetwork, now) : isUnread && "unread";
+    const withStorage = answers.find(({ storage }) => storage);
+    const claims = withStorage ? claimProblems(withStorage, now) : [];
     const members = membersOf(answers);
     const membersUnread =
         members.length === 0 &&
@@ -183,6 +193,7 @@ export function statusOf(
         ...(casEnd && { casEnd: dateOf(casEnd) }),
         ...(lastSnapshot && { lastSnapshot }),
         ...(podNetwork && { podNetwork }),
+        ...(claims.length > 0 && { claims }),
         hosts: asked.map((host) => {
             const node = byName.get(host.name);
             const master = plan.loadBalancers.find(({ name }) => name === host.name)?.master;
@@ -322,6 +333,7 @@ function nodeStatusOf(node: NodeAnswer, wanted: WantedNode): NodeStatus {
         cordoned,
         conditions,
         ...(reason && { reason }),
+        ...(node.taints.some((taint) => taint.startsWith(cloudTaint)) && { awaitsCloud: true }),
         differences: details.map(({ words }) => words),
         details,
     };

@@ -22,6 +22,8 @@ export interface HostAnswer {
     refusals?: { namespace: string; name: string; message: string }[];
     /** Any pods that cannot get their network. Undefined if there are none. */
     sandboxes?: (Pick<PodAnswer, "name" | "node" | "created"> & { message: string })[];
+    /** The fields of the lines of hosts/status/claims.template. Undefined if the cluster has no claims. */
+    storage?: string[][];
 }
 
 export interface WorkloadAnswer {
@@ -142,6 +144,9 @@ export function parseAnswer(stdout: string): HostAnswer {
             answer.refusals = [...(answer.refusals ?? []), { namespace: name, name: value, message: rest[0] }];
         } else if (kind === "sandbox") {
             answer.sandboxes = [...(answer.sandboxes ?? []), { name, node: value, created: rest[0], message: rest[1] }];
+        } else if (kind === "storage") {
+            answer.storage ??= [];
+            answer.storage.push([name, value, ...rest]);
         } else if (kind === "changed" || kind === "missing" || kind === "new") {
             answer.differences.push({
                 kind,

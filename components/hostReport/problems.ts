@@ -95,6 +95,7 @@ function clusterProblems(status: ClusterStatus, now: number): Finding[] {
               ]
             : []),
         ...networkProblems(status, undefined),
+        ...(status.claims ?? []).map(({ claim: _, ...finding }) => finding),
         ...expiry("a CA certificate", casEnd, notice.cas, now, "replace the CAs: docs/operations/ca-rotation.md"),
         ...(status.membersUnread
             ? [
@@ -275,6 +276,14 @@ function nodeProblems(host: HostStatus, status: ClusterStatus): Finding[] {
                       adviceOn.unreadyNode(host, status),
                   ),
               ]),
+        ...(isReady(node) && node.awaitsCloud
+            ? [
+                  red(
+                      "no cloud controller has initialized its Node, so it takes no pods",
+                      "install the controller, or read its log: the cloud must know this node by its name or its providerId",
+                  ),
+              ]
+            : []),
         ...(node.version === kubernetesVersion ? [] : [yellow(otherVersion, "run 'pulumi up'")]),
     ];
 }

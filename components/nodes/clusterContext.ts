@@ -38,6 +38,8 @@ export interface ClusterContext {
     encryption?: pulumi.Output<string>;
     /** The keys that only restores need, for each master. Default: none. */
     restoreKeys?: pulumi.Output<DeliveredFile[]>;
+    /** Only in the run that creates the cluster from an upload. */
+    restored?: RestoredFiles;
 }
 
 export function clusterHost(
@@ -53,4 +55,10 @@ export function clusterHost(
         isBooting: machines?.get(name)?.isBooting,
         ...own,
     });
+}
+
+/** Secrets for the hosts that initialize a restored cluster. */
+export interface RestoredFiles {
+    forEtcd: pulumi.Output<DeliveredFile[]>;
+    forMaster: pulumi.Output<DeliveredFile[]>;
 }

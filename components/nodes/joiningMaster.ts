@@ -86,7 +86,7 @@ export class JoiningMaster extends ClusterNode {
      * Runs `kubeadm join` for the control plane (hosts/steps/join.sh). The host gets the shared CAs and keys from this program, so
      * it needs no bootstrap token and no certificate key.
      */
-    join(after: pulumi.Resource[]): HostStep {
+    join(after: pulumi.Input<pulumi.Resource>[]): HostStep {
         const { plan, host, pki, encryption, restoreKeys } = this.args;
         const files = this.joinFiles(this.identity, [
             pki.identities.administratorFiles(caFiles.given),

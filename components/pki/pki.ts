@@ -15,7 +15,7 @@ import { ClientCertificate } from "./clientCertificate";
 import { type EtcdClient, etcdClient } from "./etcdClient";
 import { GivenCertificates } from "./externalCaCertificates";
 import { presentPki } from "./pkiRotation";
-import type { CaPair, ImportedPki, PkiImport, TokenKey } from "./pkiSource";
+import type { CaPair, ImportedPki, PkiImport, PkiSource, TokenKey } from "./pkiSource";
 import { lostEtcdKey, type RecoveredPki } from "./recovered";
 import { RenewalClock } from "./renewalTrigger";
 import { caFiles, StepIdentities } from "./stepIdentities";
@@ -42,6 +42,8 @@ export interface PkiArgs {
 export class Pki extends pulumi.ComponentResource {
     /** Files that a master needs before `kubeadm init` or `kubeadm join`, a secret. */
     readonly masterFiles: pulumi.Output<DeliveredFile[]>;
+    /** The CAs that sign and the key for tokens, from which a restore builds the PKI again; a secret. */
+    readonly signing: pulumi.Output<RecoveredPki>;
     /** etcd's CA, if this program manages etcd. Its key is on masters that run etcd, and on no other host. */
     readonly etcdCa?: CaPair;
     /** Identity of the API servers for an etcd that does not run on the masters. */
@@ -117,6 +119,7 @@ export class Pki extends pulumi.ComponentResource {
                 ])
                 .apply((files) => files.flat()),
         );
+        this.signing = signingFiles(source);
         this.registerOutputs({});
     }
 
@@ -188,6 +191,19 @@ export class Pki extends pulumi.ComponentResource {
             opts,
         );
     }
+}
+
+function signingFiles({ kubernetesCa, frontProxyCa, etcdCa, serviceAccount }: PkiSource): pulumi.Output<RecoveredPki> {
+    const cas = Object.entries({ ca: kubernetesCa, "front-proxy-ca": frontProxyCa, "etcd/ca": etcdCa });
+    const files = [
+        ...cas.flatMap(([name, ca]) => [
+            [`${name}.crt`, ca?.certificate],
+            [`${name}.key`, ca?.privateKey],
+        ]),
+        ["sa.key", serviceAccount.privateKey],
+        ["sa.pub", serviceAccount.publicKey],
+    ];
+    return pulumi.secret(Object.fromEntries(files.filter(([, content]) => content))) as pulumi.Output<RecoveredPki>;
 }
 
 /** Expiry of certificates in PEM. */

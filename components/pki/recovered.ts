@@ -86,7 +86,7 @@ export class RecoveredKeys {
      */
     refuseNewEtcdMembers({ pki, etcdHosts, indexes }: ClusterPlan): void {
         const files = this.values[this.names.pki(pki.generation)] as RecoveredPki | undefined;
-        if (!files || pki.external || pki.rotate === "sign") {
+        if (!files || "etcd/ca.key" in files || pki.external || pki.rotate === "sign") {
             return;
         }
         const mistakes = etcdHosts

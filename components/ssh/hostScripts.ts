@@ -11,8 +11,8 @@ const folder = join(__dirname, "..", "..", "hosts");
 /** Folder of the scripts on a host. */
 export const scriptsFolder = "/usr/local/lib/kubeadm-ha";
 
-/** Scripts that people run on a host. A worker's host may have been a master of another cluster. */
-const onWorkers = ["accept-changes", "delete-retained", "reset", "undo-reset"];
+/** Scripts that people or the program run on a host, without a resource. A worker's host may have been a master of another cluster. */
+const onWorkers = ["accept-changes", "delete-retained", "missing-volumes", "reset", "undo-reset"];
 
 const archives = new Map<string, Promise<string>>();
 

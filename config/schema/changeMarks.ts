@@ -48,7 +48,7 @@ const marked: Record<ChangeMark, string[]> = {
         ...below(["oidc[]"], "issuer", "audiences", "caFile", "usernameClaim", "groupsClaim", "prefix"),
         ...below(["oidc[]"], "requiredClaims", "adminGroups", "scopes"),
         "audit",
-        ...below(["packages"], "source", "containerdVersion", "url", "sha256"),
+        ...below(["packages"], "source", "containerdVersion", "url", "sha256", "extra"),
         "swap",
         "selinux",
         "firewall",

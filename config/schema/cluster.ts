@@ -148,7 +148,7 @@ export const clusterConfig = z.strictObject({
         .optional()
         .meta({ examples: [["w1"]] })
         .describe(
-            "Hosts whose loss you accept: nodes that leave with local volumes or with pods that fit nowhere else, workers that get a new disk, and load balancers that all get one at once. Remove the names after the run.",
+            "Hosts whose loss you accept: nodes that are lost or leave with local volumes, whose claims are then deleted; nodes that leave with pods that fit nowhere else; workers that get a new disk; and load balancers that all get one at once. Remove the names after the run.",
         ),
     retainDataDays: z
         .int()

@@ -25,10 +25,21 @@ const rpmRepository = z.strictObject({
     ),
 });
 
+/** apt would remove a package whose name ends with "-", and both managers take some names for files. */
+const packageName = z.string().regex(/^(?!.*\.(?:deb|rpm)$)[A-Za-z0-9][\w+.-]*[A-Za-z0-9+]$/, {
+    error: "must be the name of one package, without a version, such as open-iscsi",
+});
+
+export const extraPackages: z.ZodOptional<z.ZodArray<z.ZodString>> = z
+    .array(packageName)
+    .optional()
+    .meta({ examples: [["open-iscsi"]] });
+
 export const packages = z.discriminatedUnion("source", [
     z.strictObject({
         source: z
             .literal("apt")
+            .default("apt")
             .describe("Packages from repositories: with apt, or with dnf on hosts of the RHEL family."),
         kubernetes: aptRepository
             .optional()
@@ -52,6 +63,9 @@ export const packages = z.discriminatedUnion("source", [
             .describe(
                 "Version of that package, without its revision. A new version is installed on one node at a time. Default: the repository's version when the host is prepared; the host keeps it.",
             ),
+        extra: extraPackages.describe(
+            "Packages of the distribution that each master and worker gets, as for a storage driver. Dropping a name removes nothing.",
+        ),
     }),
     z.strictObject({
         source: z
@@ -61,5 +75,6 @@ export const packages = z.discriminatedUnion("source", [
             "URL of the folder as seen from the hosts. `kubeadm-ha bundle` makes it, for one or several architectures.",
         ),
         sha256: sha256.optional().describe("Digest of the SHA256SUMS in that folder. Required with http://."),
+        extra: extraPackages.describe("As with `apt`. The hosts need a repository of their distribution for these."),
     }),
 ]);

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { labelKey, labelValue } from "./formats";
 import { hostFields } from "./host";
 import { argumentsOf, kubeletConfigurationOfPool } from "./kubeadm";
+import { extraPackages } from "./packages";
 
 export const taint = z
     .strictObject({
@@ -33,6 +34,10 @@ export const pool = z.strictObject({
         .looseObject({ upgrade: onlyOfCluster("upgrade"), registryCas: onlyOfCluster("registryCas") })
         .optional()
         .describe("Settings of containerd, as in its config.toml (version 3)."),
+    packages: z
+        .strictObject({ extra: extraPackages.describe("Packages that its workers get, in addition to the cluster's.") })
+        .optional()
+        .describe("Packages of the distribution."),
 });
 
 export type Pool = z.output<typeof pool>;

@@ -69,7 +69,9 @@ function kindOf(value: unknown): string {
 function noneOfTheForms(issue: { input?: unknown; discriminator?: string; options?: readonly unknown[] }): string {
     const { discriminator, options = [] } = issue;
     const choice = discriminator && (issue.input as Record<string, unknown>)[discriminator];
-    return choice === undefined ? `is missing; it must be ${either(options)}` : notOneOf(choice, options);
+    return choice === undefined
+        ? `is missing; it must be ${either(options)}`
+        : notOneOf(choice, options.filter(Boolean));
 }
 
 function notOneOf(value: unknown, values: readonly unknown[]): string {

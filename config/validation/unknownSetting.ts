@@ -42,8 +42,8 @@ export function guessMeant(schema: JsonSchema, input: unknown, path: SettingPath
 /** Returns the variant of a union that a value belongs to, and the setting that selects it. */
 function chosenVariant(schema: JsonSchema, value: unknown): { chosen: JsonSchema; choice?: string } {
     for (const variant of schema.oneOf ?? []) {
-        for (const [name, { const: fixed }] of Object.entries(variant.properties ?? {})) {
-            if (fixed !== undefined && valueAt(value, [name]) === fixed) {
+        for (const [name, { const: fixed, default: usual }] of Object.entries(variant.properties ?? {})) {
+            if (fixed !== undefined && (valueAt(value, [name]) ?? usual) === fixed) {
                 return { chosen: variant, choice: `${name} is "${fixed}"` };
             }
         }

@@ -10,6 +10,7 @@
 #   pod NAMESPACE/WORKLOAD NAME NODE ready|unready|ending CREATED REASON
 #   refused NAMESPACE NAME MESSAGE   a DaemonSet or ReplicaSet could not create a pod. Only if a workload above lacks one
 #   sandbox NAMESPACE/POD NODE CREATED MESSAGE   a pod that has failed to get its network, and still has no address
+#   storage …         claims, and what explains their state: see claims.template
 #   fact KEY VALUE    dns-service, dns-endpoint, proxy-settings, cilium-replaces-proxy, cni-file, policies (their number),
 #                     other-policy-agent, without-queue (Nodes), and pod-network: read or unread
 
@@ -105,3 +106,16 @@ tell_proxy_settings() {
       {{- else}}cilium-replaces-proxy{{"\t"}}{{index .data "kube-proxy-replacement"}}{{end}}{{"\n"}}
     {{- end}}'
 }
+
+# tell_claims SECONDS: a cluster without claims costs one query. Prints nothing unless all queries succeed.
+tell_claims() {
+  local claims others waiting events='' deadline=$((SECONDS + $1))
+  claims=$(list_storage persistentvolumeclaims) && [ -n "$claims" ] || return 0
+  others=$(list_storage persistentvolumes,storageclasses) && waiting=$(list_storage pods --field-selector status.phase=Pending) || return 0
+  if [[ -n $waiting || $claims == *$'\tPending\t'* ]]; then
+    events=$(list_storage events --field-selector type=Warning --sort-by .lastTimestamp) || true
+  fi
+  printf '%s\n' "$claims" "$others" "$waiting" "$events"
+}
+
+list_storage() { ask_in_time get "$@" --all-namespaces --output "go-template-file=$templates/claims.template"; }

@@ -261,7 +261,10 @@ tell_cluster() {
   if nodes=$(list_nodes "$([ "$api_server" = 200 ] && echo 30 || echo 4)" 2>"$STEP_LOG"); then
     echo "$nodes"
     fact nodes listed
-    if [ -z "${ALONE:-}" ]; then tell_pod_network "$nodes" 40 2>>"$STEP_LOG"; fi
+    if [ -z "${ALONE:-}" ]; then
+      tell_pod_network "$nodes" 40 2>>"$STEP_LOG"
+      tell_claims 30 2>>"$STEP_LOG"
+    fi
   elif [ "$api_server" = 200 ]; then
     (die "its API server is ready, but does not list the Nodes$(last_words)" "if the error is about a certificate or a right, run 'pulumi up'; else 'kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes' on this host shows more")
   fi

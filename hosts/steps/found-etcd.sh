@@ -5,6 +5,7 @@ set -euo pipefail
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/etcd/external-member.sh"
+. "$STEP_LIB/etcd/first-data.sh"
 . "$STEP_LIB/node/existing-cluster.sh"
 . "$STEP_LIB/node/foreign-files.sh"
 . "$STEP_LIB/node/identity.sh"
@@ -25,8 +26,12 @@ if ! attempt_finished; then
   if attempt_cut_off; then clear_member; fi
   claim_etcd_data
   mark_attempt begun
+  receive_files
+  members=$NODE_NAME=https://$ETCD_ADDRESS:2380
+  member_configuration new "$members"
+  place_first_data /run/kubeadm-ha/etcd.yaml
   say "initializes etcd"
-  run_member new "$NODE_NAME=https://$ETCD_ADDRESS:2380"
+  run_member new "$members"
   mark_attempt finished
 fi
 wait_for_member 60 "etcd is healthy"

@@ -4,9 +4,11 @@ set -euo pipefail
 . "$STEP_LIB/certificates/serving-certificate.sh"
 . "$STEP_LIB/control-plane/files.sh"
 . "$STEP_LIB/control-plane/registration.sh"
+. "$STEP_LIB/control-plane/retired-keys.sh"
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/wait.sh"
+. "$STEP_LIB/etcd/first-data.sh"
 . "$STEP_LIB/node/existing-cluster.sh"
 . "$STEP_LIB/node/foreign-files.sh"
 . "$STEP_LIB/node/identity.sh"
@@ -42,6 +44,28 @@ spread_dns() {
   rm -f "$patch"
 }
 
+initialize() {
+  register_promptly run kubeadm init --config /run/kubeadm-ha/init.yaml --skip-token-print --ignore-preflight-errors "$etcd_folder_check" \
+    || die "kubeadm init ended with status $?"
+}
+
+etcd_is_usable() { [ -e "$manifests/kube-apiserver.yaml" ] && { [ "$ETCD" != stacked ] || etcd_runs; } && ask_etcd endpoint health; }
+
+# Restored data may need keys that the API server does not get. kubeadm may wait for that data, so both run at once.
+initialize_with_restored_data() {
+  local initialization
+  initialize &
+  initialization=$!
+  # A wait outside a subshell would take what kubeadm writes meanwhile for edits by hand (lib/core/edits.sh).
+  (
+    within 1200 has_ended_or "$initialization" etcd_is_usable || true
+    if run etcd_is_usable; then leave_retired_keys; fi
+  )
+  wait "$initialization"
+  note_present_keys
+  forget_uploaded_keys
+}
+
 endpoint_ready() { run kubectl --kubeconfig "$admin" --request-timeout=5s get --raw /readyz; }
 
 receive_file
@@ -70,9 +94,9 @@ if ! attempt_finished; then
   # kubeadm init only warns about unknown fields.
   run kubeadm config validate --config /run/kubeadm-ha/init.yaml \
     || die "kubeadm does not accept the settings under 'kubeadm' in the configuration" "correct the field that the lines above name, then run 'pulumi up' again"
+  place_first_data /run/kubeadm-ha/init.yaml
   say "initializes the cluster (kubeadm init)"
-  register_promptly run kubeadm init --config /run/kubeadm-ha/init.yaml --skip-token-print --ignore-preflight-errors "$etcd_folder_check" \
-    || die "kubeadm init ended with status $?"
+  if [ -e "$uploaded_keys" ]; then initialize_with_restored_data; else initialize; fi
   # Older versions of kubeadm init have stored this host's resolvConf for all nodes. The phase alone does not.
   # Source: https://github.com/kubernetes/kubeadm/issues/3327
   run kubeadm init phase upload-config kubelet --config /run/kubeadm-ha/init.yaml \

@@ -186,6 +186,7 @@ install_or_stage_packages() {
 
 install_node() {
   install_tools
+  install_extra_packages
   set_up_kernel
   if [ "$(host_stage)" = new ]; then forget_former_checkpoints; fi
   if has_joined; then offer_registry_cas; fi

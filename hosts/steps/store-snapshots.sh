@@ -4,26 +4,25 @@ set -euo pipefail
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/etcd/s3.sh"
 . "$STEP_LIB/etcd/snapshot-store.sh"
-. "$STEP_LIB/packages/manager.sh"
 . /etc/kubeadm-ha/host.conf
 
-readonly key_ring=/run/kubeadm-ha/key-ring.yaml
-
-# Each upload gets the keys of the data in it. They are encrypted like an upload, so the disk of an external etcd does not give them away.
-seal_keys() {
+# seal SETTING FILE: each upload gets the keys of its data, and the cluster's CAs. They are encrypted like an upload, so the disk of an
+# external etcd does not give them away.
+seal() {
+  [ -e "$2" ] || return 0
   local recipient recipients=() sealed
   # shellcheck disable=SC2153 # from the settings
   for recipient in $RECIPIENTS; do recipients+=(--recipient "$recipient"); done
-  sealed=$(age --encrypt "${recipients[@]}" "$key_ring" 2>>"$STEP_LOG" | base64 --wrap 0) || die "age cannot encrypt for these keys: $RECIPIENTS" "check snapshots.recipients"
-  echo "SEALED_KEYS='$sealed'" >>"$store_settings.new"
+  sealed=$(age --encrypt "${recipients[@]}" "$2" 2>>"$STEP_LOG" | base64 --wrap 0) || die "age cannot encrypt for these keys: $RECIPIENTS" "check snapshots.recipients"
+  echo "$1='$sealed'" >>"$store_settings.new"
 }
 
 trap 'rm -f "$store_settings.new"' EXIT
 receive_files
 . "$store_settings.new"
-refuse_old_curl
-command -v age >/dev/null || install_distribution_packages age
-if [ -e "$key_ring" ]; then seal_keys; fi
+require_store_programs
+seal SEALED_KEYS /run/kubeadm-ha/key-ring.yaml
+seal SEALED_CLUSTER /run/kubeadm-ha/cluster.json
 mkdir -p /run/kubeadm-ha
 echo "$NODE_NAME" >/run/kubeadm-ha/store-check
 store_object "a test object" "check-$NODE_NAME" /run/kubeadm-ha/store-check

@@ -118,11 +118,9 @@ describePart(
         it("returns from the loss of all masters, with a snapshot that needs the hand-made key", async () => {
             const uid = cluster.uid();
             await cluster.lose("m1", "m2", "m3");
-            cluster.recover("--all-lost");
+            cluster.recover("--all-lost", "--snapshot", snapshot);
             await cluster.keepOnly(["m4", "w1"]);
             cluster.up();
-            cluster.recover("--snapshot", snapshot);
-            cluster.stack.upOrThrow("--refresh");
             assert.equal(cluster.uid(), uid);
             await keepsItsSettings();
             await cluster.isSettled();

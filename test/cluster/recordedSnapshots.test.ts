@@ -25,6 +25,7 @@ for (const format of ["05c9130", newest]) {
         const bucket = new S3StandIn();
         let cluster: LabCluster;
         let endpoint: string;
+        let isRestoredAtOnce: boolean;
         let endLoan: (() => void) | undefined;
 
         before(async () => {
@@ -45,7 +46,11 @@ for (const format of ["05c9130", newest]) {
 
         it("is created again on new hosts", async () => {
             const { lab, stack } = cluster;
-            await succeeds(stack.commandWatched("recover", "--all-lost", "--yes"));
+            const { status, output } = await stack.commandWatched("recover", "--all-lost", "--yes");
+            assert.equal(status, 0, output);
+            isRestoredAtOnce = output.includes(`Snapshot to restore: ${snapshot.name}`);
+            // The oldest state does not have the bucket.
+            assert.equal(isRestoredAtOnce, format === newest, output);
             await lab.up(["lb", "w1"]);
             endLoan = await lendBucket(endpoint, lab, "m2", endpoint);
             const at = (name: string) => ({ name, host: lab.host(name).address, hostKey: lab.host(name).hostKey });
@@ -56,17 +61,18 @@ for (const format of ["05c9130", newest]) {
                 workers: [{ ...settings.workers[0], ...at("w1") }],
             });
             await succeeds(stack.upWatched());
-            assert.equal(cluster.kubectl("get", "configmap", known.name, "--ignore-not-found"), "");
         });
 
         it("gets its ConfigMap and its encrypted Secret back", async () => {
-            await succeeds(cluster.stack.commandWatched("recover", "--snapshot", snapshot.name, "--yes"));
+            if (!isRestoredAtOnce) {
+                await succeeds(cluster.stack.commandWatched("recover", "--snapshot", snapshot.name, "--yes"));
+                await succeeds(cluster.stack.upWatched(undefined, "--refresh"));
+            }
             const word = (kind: string) => cluster.kubectl("get", kind, known.name, "--output=jsonpath={.data.word}");
             assert.deepEqual([word("configmap"), atob(word("secret"))], [known.inConfigMap, known.inSecret]);
         });
 
         it("has the new hosts as its nodes, and plans no further changes", async () => {
-            await succeeds(cluster.stack.upWatched(undefined, "--refresh"));
             await cluster.consistsOf(["m2"], ["w1"]);
             assert.deepEqual(cluster.stack.plan(), []);
         });

@@ -80,9 +80,7 @@ describePart("snapshots in S3", { hosts: ["m1", "w1"] }, () => {
         await cluster.lab.up(["lb", "w1"]);
         await cluster.keepOnly(["m2", "m3", "w1"]);
         cluster.up();
-        cluster.recover("--snapshot", name);
         assert.equal(cluster.uid(), uid);
-        cluster.stack.upOrThrow("--refresh");
         await cluster.isSettled();
         assert.equal(cluster.kubectl("get", "secret", "kept", "--output=jsonpath={.data.word}"), "dW5taXN0YWthYmxl");
     });

@@ -48,12 +48,10 @@ describePart("snapshots of an external etcd", withExternalEtcd(["m2", "w1"]), ()
 
     it("bring the cluster back after all hosts of etcd were lost", async () => {
         await cluster.lose(...members);
-        cluster.recover("--all-lost");
+        cluster.recover("--all-lost", "--snapshot", snapshot);
         await cluster.lab.up(members);
         cluster.up();
-        cluster.recover("--snapshot", snapshot);
         assertRestored();
-        cluster.stack.upOrThrow("--refresh");
         await cluster.isSettled();
     });
 

@@ -13,6 +13,7 @@ import { rollbackAttempts } from "../plan/rollback";
 import type { Run } from "../run";
 import { AdoptionGuard } from "../work/adoptionGuard";
 import { createMachines } from "../work/machines";
+import { restoredFiles } from "../work/restoredFiles";
 import { keepRestoreKeys } from "../work/restoreKeys";
 import { recordChanges } from "./recordChanges";
 
@@ -22,7 +23,7 @@ export interface SharedResources extends ClusterContext {
     kubeconfig: pulumi.Output<string>;
     /** Only in an adopted cluster: the steps that fail if something prevents the adoption. */
     inspected?: HostStep[];
-    /** Only with `snapshots.s3`. */
+    /** Only if the cluster has had `snapshots.s3`. */
     snapshotKeys?: SnapshotKeys;
 }
 
@@ -59,7 +60,8 @@ export function createKeys(run: Run): SharedResources {
         revertedRollbacks: revertedRollbacksFile(run),
         encryption,
         restoreKeys: restoreKeys.files,
-        snapshotKeys: restoreKeys.forUploads,
+        snapshotKeys: restoreKeys.ofSnapshots && { ...restoreKeys.ofSnapshots, pki: pki.signing },
+        restored: restoredFiles(run, restoreKeys),
     };
 }
 

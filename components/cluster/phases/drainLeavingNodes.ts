@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { patchesCoreDns, withAntiAffinity } from "../../hostFiles/coreDnsPatch";
 import { drainSettings } from "../../hostFiles/drainSettings";
 import { requireEngine } from "../../pulumi/programWork";
 import { type Removal, separateBatches } from "../../workloads/drainRules";
@@ -7,7 +8,7 @@ import type { WorkloadWatch } from "../../workloads/workloadWatch";
 import { batchSize } from "../plan/upgradeOrder";
 import { addedNodes, leavingNodes, type PreviousHost } from "../previousCluster";
 import type { Run } from "../run";
-import { leavingVolumes } from "./checkLocalVolumes";
+import { givenUpVolumes } from "./checkLocalVolumes";
 import { recordChanges } from "./recordChanges";
 
 /**
@@ -23,14 +24,13 @@ export async function drainLeavingNodes(run: Run): Promise<void> {
     if (hosts.length === 0 || !(await recorded).record.isRecorded) {
         return;
     }
-    const volumes = await leavingVolumes(run);
-    const givenUp = volumes.filter(({ nodes }) => nodes.every((name) => plan.allowLossOf?.includes(name)));
     const removal: Removal = {
         allowLossOf: plan.allowLossOf ?? [],
         isReplacement: addedNodes(plan, previous).length > 0,
-        lostClaims: givenUp.flatMap(({ claim }) => claim ?? []),
+        lostClaims: (await givenUpVolumes(run)).map(({ claim }) => claim),
     };
     try {
+        await allowDnsOnOneNode(run);
         const nodes = (await watch.nodes()).filter(
             (node) => node.ready === "True" && hosts.some(({ name }) => name === node.name),
         );
@@ -55,6 +55,16 @@ export async function drainLeavingNodes(run: Run): Promise<void> {
     } catch (error) {
         await watch.uncordon(hosts.map(({ name }) => name));
         throw new pulumi.RunError(`No node has left. ${(error as Error).message}`);
+    }
+}
+
+/** The replicas of CoreDNS must run on different nodes (components/hostFiles/coreDnsPatch.ts), so one could not leave the last but one. */
+async function allowDnsOnOneNode({ plan, anyMaster }: Run): Promise<void> {
+    if (plan.masters.length + plan.workers.length === 1 && !patchesCoreDns(plan)) {
+        const dns = "--namespace kube-system deployment/coredns";
+        const patch = `kubectl patch ${dns} --patch "$(cat)" && kubectl rollout status ${dns} --timeout 50s`;
+        // The drain tells if CoreDNS does not work, and a cluster may lack it.
+        await anyMaster.shell(patch, withAntiAffinity(null)).catch(() => {});
     }
 }
 

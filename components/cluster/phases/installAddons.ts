@@ -2,11 +2,13 @@ import type * as pulumi from "@pulumi/pulumi";
 import { Addons } from "../../addons/addons";
 import type { Run } from "../run";
 import { NetworkGuard } from "../work/networkGuard";
+import { nameUnusableClaims } from "../work/unusableClaims";
 import { createKeys } from "./createKeys";
 import { grantAccess } from "./grantAccess";
 import { initializeCluster } from "./initializeCluster";
 import { joinWorkers } from "./joinWorkers";
 import { keepPausedWorkers } from "./keepPausedWorkers";
+import { startRestoredPods } from "./startRestoredPods";
 import { updateMasters } from "./updateMasters";
 
 export interface InstalledAddons {
@@ -29,6 +31,7 @@ export function installAddons(run: Run): InstalledAddons {
         paused,
         prepared: updated.map(({ prepared }) => prepared),
         reconciled: updated.all,
+        admitsPods: inputs.restore && work.start(run.of(startRestoredPods).then(() => initialized)),
         nodes: allJoined.map(({ config }, joined) => ({ ...config, joined })),
     };
     const guard = new NetworkGuard(run);
@@ -48,7 +51,7 @@ export function installAddons(run: Run): InstalledAddons {
             machines,
             ...steps,
         },
-        { parent: cluster, transformations: [guard.transformation] },
+        { parent: cluster, transformations: [guard.transformation, nameUnusableClaims(run)] },
     );
     const survived = guard.watch(addons.networkAddon, [
         granted,

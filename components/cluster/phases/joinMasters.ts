@@ -3,6 +3,7 @@ import type { Rollout } from "../../nodes/rollout";
 import { allAtOnce, oneAtATime } from "../../nodes/rollout";
 import type { Run } from "../run";
 import { forgetLostNodes } from "./forgetLostNodes";
+import { guardMissingData } from "./guardMissingData";
 import { initializeCluster } from "./initializeCluster";
 import { prepareControlPlane } from "./prepareControlPlane";
 import { updateMasters } from "./updateMasters";
@@ -15,9 +16,10 @@ export function joinMasters(run: Run): Rollout<JoiningMaster> {
     const { masters } = run.of(prepareControlPlane);
     const { initialized } = run.of(initializeCluster);
     const after = [initialized, ...run.of(forgetLostNodes).forgotten, ...run.of(updateMasters).updated.all];
+    const guarded = run.of(guardMissingData);
     const adopted = masters.filter(({ config }) => config.adopt);
     const others = masters.filter(({ config }) => !config.adopt);
     return oneAtATime(adopted, (master, earlier) => master.join([...after, ...earlier])).and(
-        allAtOnce(others, (master) => master.join(after)),
+        allAtOnce(others, (master) => master.join([...after, ...guarded(master)])),
     );
 }

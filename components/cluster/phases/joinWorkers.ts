@@ -5,6 +5,7 @@ import type { Worker } from "../../nodes/worker";
 import type { Run } from "../run";
 import { forgetLostNodes } from "./forgetLostNodes";
 import { grantAccess } from "./grantAccess";
+import { guardMissingData } from "./guardMissingData";
 import { initializeCluster } from "./initializeCluster";
 import { joinMasters } from "./joinMasters";
 import { prepareWorkers } from "./prepareWorkers";
@@ -14,5 +15,7 @@ import { updateMasters } from "./updateMasters";
 export function joinWorkers(run: Run): Rollout<JoiningMaster | Worker> {
     const { initialized } = run.of(initializeCluster);
     const after = [initialized, ...run.of(forgetLostNodes).forgotten, run.of(updateMasters).ready, run.of(grantAccess)];
-    return allAtOnce(run.of(prepareWorkers), (worker) => worker.join(after)).and(run.of(joinMasters));
+    const guarded = run.of(guardMissingData);
+    const joined = allAtOnce(run.of(prepareWorkers), (worker) => worker.join([...after, ...guarded(worker)]));
+    return joined.and(run.of(joinMasters));
 }

@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { activeWorkers } from "../../../config/pools";
+import { shortDigest } from "../../hostFiles/shortDigest";
 import { ReturningWorkers, type WorkersOfRun } from "../../workloads/returningWorkers";
 import { type DueRollouts, RolloutWaits } from "../../workloads/rolloutWaits";
 import { Standby } from "../../workloads/standby";
@@ -85,7 +86,13 @@ async function findAndRecord(run: Run, checked: Findings): Promise<RecordedChang
         (name) => last.hosts[name] !== fingerprintOf(name) || interrupted.includes(name),
     );
     const mustWork = [...new Set([...inherited, ...hostsThatMustWork(run, checked, hosts, rollouts)])].sort();
-    const isNew = isUnfinished || hosts.length > 0 || leaving.length > 0;
+    const allowLossOf = (plan.allowLossOf ?? []).toSorted();
+    const consent = allowLossOf.length > 0 ? shortDigest(allowLossOf.join()) : undefined;
+    const isNew = isUnfinished || hosts.length > 0 || leaving.length > 0 || consent !== last.consent;
+    if (isNew && consent) {
+        const words = `Claims of local volumes whose data is lost with ${someNames(allowLossOf)} are deleted, with their pods.`;
+        await pulumi.log.info(words, run.cluster);
+    }
     const attempt = last.attempt + Number(isNew);
     const workers = workersOfRun(plan, previous, checked.machines);
     const serving = (name: string): boolean => previous.joined.has(name) && !workers.takenOut.includes(name);
@@ -108,6 +115,7 @@ async function findAndRecord(run: Run, checked: Findings): Promise<RecordedChang
         leaving: leaving.sort(),
         hosts: prints,
         ...(workers.takenOut.length > 0 && { takenOut: workers.takenOut }),
+        ...(consent && { consent }),
         ...(from && { from }),
     };
     const record = new RunRecord(run, isNew ? next : last, isNew, ended);

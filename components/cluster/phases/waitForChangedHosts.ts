@@ -15,6 +15,7 @@ import type { Run } from "../run";
 import { someNames } from "../someNames";
 import type { ChangedHost } from "../work/changedHosts";
 import { renewSnapshots } from "../work/renewSnapshots";
+import { freeLostClaims } from "./freeLostClaims";
 import { recordChanges } from "./recordChanges";
 
 /** Seconds in which a host must work. The run waits less for one that may only be waiting for the user. */
@@ -60,7 +61,9 @@ export async function waitForChangedHosts(run: Run): Promise<void> {
     if (status && missing.length === 0) {
         status = await renewSnapshots(run, status);
     }
-    const findings = status ? findingsOf(status, leavingHosts(plan, previous)) : [];
+    const named = (await run.of(freeLostClaims)).map(({ claim }) => claim);
+    const claims = status?.claims?.filter(({ claim }) => !named.includes(claim));
+    const findings = status ? findingsOf({ ...status, claims }, leavingHosts(plan, previous)) : [];
     const advice = `'${commandLine("status", `--stack ${pulumi.getStack()}`)}' shows all findings.`;
     if (missing.length > 0) {
         const failed = new Set(status && verdicts.waitingFor(status).map(({ name }) => name));
@@ -124,12 +127,14 @@ class Verdicts {
     private verdictFor(host: HostStatus, status: ClusterStatus): Verdict {
         const problems = serviceProblems(host, status).length;
         const lacksOnlyUsersNetwork = this.hasUsersNetwork && problems === 1 && lacksNetwork(host);
+        const lacksOnlyCloud = problems === 1 && isReady(host.node) && host.node?.awaitsCloud === true;
         const waited = (Date.now() - this.began) / 1000;
         const table: [boolean, Verdict][] = [
             [problems === 0, "ready"],
             [lacksOnlyUsersNetwork && !status.hasReadyNode, "warn"], // the user has not installed it yet
             [this.isReplacement, "wait"], // the former nodes would leave
-            [lacksOnlyUsersNetwork && waited >= limits.forUsersNetwork, "warn"],
+            [lacksOnlyCloud && this.plan.addons.length === 0, "warn"], // the user installs the controller
+            [(lacksOnlyUsersNetwork || lacksOnlyCloud) && waited >= limits.forUsersNetwork, "warn"],
             [host.failedAt === "connection" && !this.changed.has(host.name), "warn"], // off since an unfinished run
             [this.isDrained(host) && waited >= limits.usual, "warn"],
             [this.mayBeOnlyAdopted(host) && waited >= limits.usual, "warn"],

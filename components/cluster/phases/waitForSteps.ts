@@ -4,9 +4,11 @@ import { leavingHosts } from "../previousCluster";
 import type { Run } from "../run";
 import { someNames } from "../someNames";
 import { changeTaints } from "./changeTaints";
+import { freeLostClaims } from "./freeLostClaims";
 import { installAddons } from "./installAddons";
 import { recordChanges } from "./recordChanges";
 import { recordRollbacks } from "./recordRollbacks";
+import { startRestoredPods } from "./startRestoredPods";
 
 /**
  * Waits until all resources have succeeded, and the workloads of all drained nodes run again. Returns whether the run may go on: not in a
@@ -25,6 +27,7 @@ export async function waitForSteps(run: Run): Promise<boolean> {
         return false;
     }
     const hasSucceeded = await work.mayFollow((await resources).flat());
+    await Promise.all([run.of(freeLostClaims), run.of(startRestoredPods)]);
     await waits.finished();
     if (!hasSucceeded) {
         await record.markUnfinished();

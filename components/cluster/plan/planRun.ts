@@ -16,6 +16,7 @@ import type { ClusterInputs } from "../clusterInputs";
 import { withoutStandIns } from "../lateAddresses";
 import type { PreviousCluster } from "../previousCluster";
 import { noPauseInRecovery } from "../recovery";
+import { restoreMessages } from "../restore";
 import { refuseChangedRoles } from "./changedRoles";
 import { refuseFailingJoins } from "./failingJoins";
 import { machineRefusals, machineWarnings, reuseRefusals } from "./machines";
@@ -69,6 +70,7 @@ export function planRun(inputs: ClusterInputs): RunPlan {
     ];
     const lines = [
         summary(plan, previous, initMasterOf(plan, previous)),
+        ...restoreMessages(inputs.restore),
         ...upgrade,
         ...pauseMessages(inputs, previous, paused),
         ...managing,

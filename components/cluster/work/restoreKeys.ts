@@ -11,8 +11,8 @@ import type { Run } from "../run";
 export interface RestoreKeys {
     /** For each master. */
     files: pulumi.Output<DeliveredFile[]>;
-    /** Only with `snapshots.s3`. */
-    forUploads?: SnapshotKeys;
+    /** Only if the cluster has had `snapshots.s3`. */
+    ofSnapshots?: Omit<SnapshotKeys, "pki">;
 }
 
 /**
@@ -22,21 +22,22 @@ export interface RestoreKeys {
 export function keepRestoreKeys(run: Run, encryption: pulumi.Output<string> | undefined): RestoreKeys {
     const { inputs, plan, previous, cluster: parent } = run;
     const { broughtKeys } = run.runPlan;
-    const create = (): pulumi.Output<string> => createSnapshotKey(inputs.name, { parent });
-    const inUse = plan.snapshots.s3 && create();
-    const snapshotKey = inUse ?? (previous.outputs.has(snapshotKeyResource) ? create() : undefined);
+    const hasKey = plan.snapshots.s3 || previous.outputs.has(snapshotKeyResource);
+    const snapshotKey = hasKey ? createSnapshotKey(inputs.name, { parent }) : undefined;
     const retired = retiredKeys(previous.outputs, plan.encryption, broughtKeys);
     if (retired.length > 0) {
         const opts = { parent, dependsOn: afterWork<pulumi.Resource>(run.checked) };
         new pulumi.Stash(`${inputs.name}-${retiredKeysRecord}`, { input: pulumi.secret(retired) }, opts);
     }
-    const files = pulumi.output(snapshotKey).apply((key) => restoreKeyFiles(key, retired));
-    if (!inUse) {
+    // The disks of a rehearsal do not get the key of the original's uploads.
+    const onMasters = inputs.restore?.record.rehearsal ? undefined : snapshotKey;
+    const files = pulumi.output(onMasters).apply((key) => restoreKeyFiles(key, retired));
+    if (!snapshotKey) {
         return { files };
     }
     const own = keysOfProviders((broughtKeys ?? configuredKeys(plan))?.providers);
     const encryptionKeys = pulumi
         .output(encryption)
         .apply((file) => withoutRepeats([...(file ? keysInFile(file) : []), ...own, ...retired]));
-    return { files, forUploads: { snapshotKey: inUse, encryptionKeys } };
+    return { files, ofSnapshots: { snapshotKey, encryptionKeys } };
 }

@@ -8,6 +8,7 @@ readonly lib_snapshot_store=1
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/etcd/s3.sh"
 . "$STEP_LIB/etcd/snapshots.sh"
+. "$STEP_LIB/packages/manager.sh"
 
 readonly store_settings=/etc/kubeadm-ha/snapshot-store.conf
 # The key that decrypts, in this host's memory while a restore runs.
@@ -15,13 +16,19 @@ readonly snapshot_identity=/run/kubeadm-ha/snapshot-identity
 
 has_store() { [ -e "$store_settings" ]; }
 
+require_store_programs() {
+  refuse_old_curl
+  command -v age >/dev/null || install_distribution_packages age
+}
+
 # Compresses with the least effort, because etcd's leader needs the same processors.
 store_snapshot() {
   local sealed=$snapshots/$1.tar.gz.age.tmp recipient recipients=()
   # shellcheck disable=SC2153 # from the settings
   for recipient in $RECIPIENTS; do recipients+=(--recipient "$recipient"); done
-  # The keys of its data (steps/store-snapshots.sh).
+  # The keys of its data, and what builds the cluster again (steps/store-snapshots.sh).
   [ -z "${SEALED_KEYS:-}" ] || echo "sealedKeys=$SEALED_KEYS" >>"$snapshots/$1.conf"
+  [ -z "${SEALED_CLUSTER:-}" ] || echo "sealedCluster=$SEALED_CLUSTER" >>"$snapshots/$1.conf"
   tar --create --directory "$snapshots" "$1.conf" "$1.db" | gzip --fast | age --encrypt "${recipients[@]}" --output "$sealed"
   store_object "the snapshot" "$1.tar.gz.age" "$sealed"
   rm -f "$sealed"

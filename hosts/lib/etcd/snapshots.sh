@@ -177,7 +177,7 @@ snapshot_size=0
 free_space() { df --output=avail --block-size=1 "$1" | tail -n 1; }
 needed_space() {
   local size
-  size=$(stat --format %s /var/lib/etcd/member/snap/db)
+  size=$(stat --format %s /var/lib/etcd/member/snap/db 2>/dev/null) || size=0 # a new host has none
   echo $(((size > snapshot_size ? size : snapshot_size) * 2 + 256 * 1048576))
 }
 

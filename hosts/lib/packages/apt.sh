@@ -40,6 +40,8 @@ is_as_packaged() {
   command -v dpkg-query >/dev/null && dpkg-query --show --showformat='${Conffiles}\n' 2>>"$STEP_LOG" | grep -F " $1 ${sum%% *}" >/dev/null
 }
 
+is_package_installed() { [[ $(dpkg-query --show --showformat='${db:Status-Status}' "$1" 2>/dev/null) == installed* ]]; }
+
 refresh_package_lists() { apt_update --quiet; }
 
 install_distribution_packages() { apt_install --no-install-recommends "$@"; }

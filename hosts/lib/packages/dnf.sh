@@ -60,6 +60,8 @@ is_as_packaged() {
 
 refresh_package_lists() { run call_dnf makecache --refresh; }
 
+is_package_installed() { rpm --query --quiet --whatprovides "$1"; }
+
 install_distribution_packages() {
   local advice="check that a repository of this host has it (RHEL needs a subscription or a mirror)"
   if [[ $* == *kernel-modules-extra-* ]]; then advice+="; if none has the modules for this kernel any more, run 'dnf upgrade' and reboot"; fi

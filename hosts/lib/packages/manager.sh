@@ -9,6 +9,7 @@
 #   missing_perl_packages                 prints what `check` and `verify` lack
 #   enable_stream_module                  puts the module's file into /etc/nginx/modules-enabled, also before it exists
 #   is_as_packaged FILE                   checks that a configuration file is as its package has it
+#   is_package_installed NAME
 #   refresh_package_lists
 #   install_distribution_packages NAME…   without recommended packages. Ends the step if it fails
 #   download_upgrades KEPT-NAME…          of all other packages. Sets `upgrades` to their number

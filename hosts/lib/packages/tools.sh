@@ -15,6 +15,15 @@ missing_tool_packages() {
   missing_system_packages
 }
 
+# For packages.extra. An installed one is left alone, because its upgrade could restart a service that volumes need.
+install_extra_packages() {
+  local name missing=()
+  for name in ${EXTRA_PACKAGES:-}; do is_package_installed "$name" || missing+=("$name"); done
+  [ "${#missing[@]}" -gt 0 ] || return 0
+  say "installs ${missing[*]} (packages.extra)"
+  install_distribution_packages "${missing[@]}"
+}
+
 # For people: without this file, crictl guesses containerd's socket, prints a warning, and gives a busy containerd only 2 s.
 # A file with other settings stays.
 write_crictl_settings() {

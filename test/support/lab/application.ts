@@ -9,7 +9,7 @@ import { printedMeanwhile } from "../clients/printedMeanwhile";
 import { cgroup2Root } from "./cgroupRoot";
 import { deployment } from "./deployment";
 import type { LabCluster } from "./labCluster";
-import { testImage } from "./testImage";
+import { store } from "./store";
 
 const service = "10.96.0.80";
 const volume = "/srv/store";
@@ -60,21 +60,7 @@ spec:
   nodeAffinity:
     required: { nodeSelectorTerms: [{ matchExpressions: [{ key: kubernetes.io/hostname, operator: In, values: [w1] }] }] }
 ---
-apiVersion: apps/v1
-kind: StatefulSet
-metadata: { name: store }
-spec:
-  selector: { matchLabels: { app: store } }
-  template:
-    metadata: { labels: { app: store } }
-    spec:
-      terminationGracePeriodSeconds: 1
-      containers:
-        - { name: store, image: "${testImage}", imagePullPolicy: Never, command: [sleep, infinity], volumeMounts: [{ name: data, mountPath: /data }] }
-  volumeClaimTemplates:
-    - metadata: { name: data }
-      spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Mi } } }
-`;
+${store}`;
 
 /** Two replicas with a disruption budget behind a Service, and a StatefulSet with a local volume on w1. */
 export class Application {

@@ -53,7 +53,12 @@ describe("the last check of a run", () => {
         const login = (host: string) => ({ connection: { host }, elevation: { how: "root" } });
         const recorded = { hosts: [{ name: "w3", steps, isExcluded }], mustWork, record: { isRecorded } };
         const inputs = { access: { login } };
-        const done = waitForChangedHosts({ plan, inputs, previous, of: () => ({ recorded }) });
+        const done = waitForChangedHosts({
+            plan,
+            inputs,
+            previous,
+            of: ({ name }) => (name === "freeLostClaims" ? [] : { recorded }),
+        });
         return done.finally(() => Object.assign(console, { log: original.log, warn: original.warn }));
     }
 
@@ -87,6 +92,14 @@ describe("the last check of a run", () => {
         await assert.rejects(replacing(master(node("w1"), withoutNetwork("w3"))), /w3 to become Ready/);
         await replacing(master(node("w1"), node("w3")));
         await replacing(master(withoutNetwork("w1"), withoutNetwork("w3")));
+    });
+
+    it("keeps the former nodes until the cloud controller has initialized their successor", async () => {
+        const tainted =
+            "node\tw3\tv1.37.2\t\t\tnode.cloudprovider.kubernetes.io/uninitialized=true:NoSchedule\tReady\n";
+        const reports = { w3: joined, m1: master(node("w1"), tainted) };
+        await assert.rejects(check(reports, { leaving: ["w1"] }), /no node was drained.\nw3: no cloud controller has/);
+        await check(reports, {});
     });
 
     it("fails if a load balancer or a master that must work gives no report", async () => {

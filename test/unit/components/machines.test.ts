@@ -1,8 +1,8 @@
 import { strict as assert } from "node:assert";
-import { volumesOn } from "../../../components/cluster/phases/checkLocalVolumes";
 import { machineRefusals, machineWarnings } from "../../../components/cluster/plan/machines";
 import { checkMasterReplacement, refuseLeavingTogether } from "../../../components/cluster/plan/masterReplacement";
 import { reusedMachines } from "../../../components/cluster/plan/reusedMachines";
+import { volumesOn } from "../../../components/cluster/work/localVolumes";
 import { Machine } from "../../../components/machines/machine";
 import { nextRecord, notKnown } from "../../../components/machines/machineRecord";
 import { resolved } from "../../../components/pulumi/resolved";

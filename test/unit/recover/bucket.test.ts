@@ -7,11 +7,12 @@ import { clustersInState } from "../../../cli/stack/clusterInState";
 import type { Stack } from "../../../cli/stack/stack";
 import { addMissingS3Secret } from "../../../components/migrations/4-s3Secret";
 import { clusterType } from "../../../components/pulumi/clusterTypes";
+import { recordedSnapshot } from "../../support/formats/fixtures";
 import { S3StandIn, s3Error } from "../../support/s3StandIn";
 
 describe("the bucket, with all masters dead", () => {
     const names = Array.from({ length: 12 }, (_, index) => `2027-01-${10 + index}T06-30-00Z`);
-    const newest = "2027-01-21T06-30-00Z";
+    const recorded = recordedSnapshot("0.6.0");
     const { env } = process;
     let server: S3StandIn;
     let bucket: Bucket | undefined;
@@ -38,6 +39,7 @@ describe("the bucket, with all masters dead", () => {
             workers: [],
             loadBalancers: [],
             bucket,
+            snapshotKey: recorded.identity.trim(),
             applied: {},
         };
         return { clusters: async () => [cluster] } as unknown as Stack;
@@ -54,9 +56,14 @@ describe("the bucket, with all masters dead", () => {
         }
     }
 
-    async function planOfAllLost(): Promise<string> {
+    async function planOfAllLost(snapshot?: string): Promise<string> {
         const said: string[] = [];
-        await forgetLostCluster({ stack: stackWith([]), agreed: async () => false, say: (one) => said.push(one) });
+        await forgetLostCluster({
+            stack: stackWith([]),
+            agreed: async () => false,
+            snapshot,
+            say: (one) => said.push(one),
+        });
         return said.join("\n");
     }
 
@@ -70,8 +77,11 @@ describe("the bucket, with all masters dead", () => {
         assert.match(restorableInWords(undefined, local).join(), /^m2 still has the snapshot 2027[^,]*$/);
     });
 
-    it("has its newest snapshot named before the user agrees to --all-lost", async () => {
-        assert.match(await planOfAllLost(), new RegExp(`restore: ${newest}, the newest of 12 .*2027-01-21T06:30:00Z`));
+    it("has its newest snapshot checked and named before the user agrees to --all-lost", async () => {
+        await assert.rejects(planOfAllLost(), /2027-01-21T06-30-00Z is damaged .* --snapshot with one of: 2027-01-20T/);
+        server.objects.clear();
+        server.objects.set(`a+b${recorded.name}.tar.gz.age`, recorded.object);
+        assert.match(await planOfAllLost(), new RegExp(`restore: ${recorded.name}, the newest of 1 `));
     });
 
     it("is not taken for empty if it cannot be listed", async () => {
@@ -79,7 +89,8 @@ describe("the bucket, with all masters dead", () => {
         const [status, words] = await list();
         assert.equal(status, 1);
         assert.match(words, /this machine: snapshots cannot be listed at .*: AccessDenied: Access Denied/);
-        assert.match(await planOfAllLost(), /not known whether there is a snapshot to restore: .*AccessDenied/);
+        await assert.rejects(planOfAllLost(), /AccessDenied.*\nFix that. To create an empty cluster instead/);
+        assert.match(await planOfAllLost("none"), /not known whether there is a snapshot to restore: .*AccessDenied/);
     });
 
     it("may be empty, or not exist", async () => {

@@ -154,7 +154,7 @@ describe("recover --state", () => {
             version: "1.0.0",
         }));
         const answer = ownershipOf("release=kube-system/installed\nrelease=other/new\n");
-        assert.deepEqual(releasesIn(answer, planCluster(smallCluster({ addons }))), [
+        assert.deepEqual(releasesIn(answer.release, planCluster(smallCluster({ addons }))), [
             { resource: "listed-installed", name: "installed", namespace: "kube-system" },
         ]);
     });

@@ -1,0 +1,80 @@
+import { strict as assert } from "node:assert";
+import { cluster, describePart } from "../support/lab/parts";
+import { addVolume, store, storeCannotMount, storeRunsOn } from "../support/lab/store";
+
+describePart("local volumes", { hosts: ["m1", "w1", "w2"] }, () => {
+    const volumeOfClaim = () => cluster.kubectl("get", "pvc/data-store-0", "--output=jsonpath={.spec.volumeName}");
+    const hasProgram = async (host: string, program: string) =>
+        (await cluster.lab.ssh(host, `command -v ${program}`, { check: false })).status === 0;
+
+    it("are missed by the failed run and by status, with the cause", () => {
+        const cause = /the claim default\/data-store-0 cannot be bound: it has no StorageClass/;
+        cluster.upFails({ addons: [{ ...cluster.manifest("store", store), waitSeconds: 10 }] }, cause);
+        const { status, output } = cluster.stack.status();
+        assert.equal(status, 2, output);
+        assert.match(output, cause);
+    });
+
+    it("get the packages of their driver, on the nodes of the cluster or of a pool", async () => {
+        addVolume(cluster, "first", "w1");
+        cluster.upWithHosts(
+            { w1: { pool: "disks" } },
+            {
+                addons: [cluster.manifest("store", store)],
+                packages: { ...cluster.settings.packages, extra: ["tree"] },
+                pools: { disks: { packages: { extra: ["ed"] } } },
+            },
+        );
+        const programs = ["m1 tree", "w2 tree", "w1 ed", "w2 ed"].map((one) =>
+            hasProgram(one.slice(0, 2), one.slice(3)),
+        );
+        assert.deepEqual(await Promise.all(programs), [true, true, true, false]);
+        storeRunsOn(cluster, "first");
+        cluster.kubectl("exec", "store-0", "--", "touch", "/data/rows");
+        assert.doesNotMatch(cluster.stack.status().output, /claim/);
+    });
+
+    it("of a lost node are named, and stay", async () => {
+        await cluster.lose("w1");
+        cluster.noticesLossOf("w1");
+        const output = cluster.upWithHosts({ w1: { lost: true } });
+        assert.match(output, /volume first of the claim default\/data-store-0 is lost with w1.\s+Nothing is deleted/);
+        assert.equal(volumeOfClaim(), "first");
+        assert.match(cluster.stack.status().output, /data-store-0 has its volume on w1, where the cluster has no node/);
+    });
+
+    it("are not made anew on a machine that is installed again, which gets the packages", async () => {
+        await cluster.lab.up(["w1"]);
+        assert.match(cluster.upWithHosts({ w1: { pool: "disks" } }), /data-store-0 is lost with w1/);
+        await storeCannotMount(cluster);
+        assert.match(cluster.stack.status().output, /data-store-0 cannot be mounted: .*\/srv\/volumes\/first/);
+        assert.ok(await hasProgram("w1", "ed"));
+    });
+
+    it("are freed with allowLossOf, and others on that node are not", () => {
+        addVolume(cluster, "other", "w1");
+        cluster.apply(store.replaceAll("store", "other").replace("- { name: other", "- { name: store"));
+        cluster.kubectl("rollout", "status", "statefulset/other", "--timeout=120s");
+        addVolume(cluster, "second", "w2");
+        assert.match(cluster.up({ allowLossOf: ["w1"] }), /has deleted the local volume first of the claim/);
+        storeRunsOn(cluster, "second");
+        assert.equal(cluster.kubectl("get", "pv", "--output=name"), "persistentvolume/other\npersistentvolume/second");
+        assert.deepEqual(cluster.stack.plan(), []);
+        cluster.kubectl("delete", "statefulset/other", "pvc/data-other-0", "pv/other");
+    });
+
+    it("of a node that leaves are freed after its drain, and their files stay", async () => {
+        cluster.kubectl("exec", "store-0", "--", "touch", "/data/rows");
+        addVolume(cluster, "third", "w1");
+        cluster.upWithHosts({ w2: null }, { allowLossOf: ["w2"] });
+        storeRunsOn(cluster, "third");
+        await cluster.lab.ssh("w2", "test -e /srv/volumes/second/rows");
+    });
+
+    it("and CoreDNS let the last worker leave when nothing needs it", () => {
+        cluster.up({ addons: [], allowLossOf: undefined });
+        cluster.kubectl("delete", "pvc/data-store-0", "pv/third");
+        cluster.upWithHosts({ w1: null }, { pools: undefined });
+        cluster.kubectl("rollout", "status", "--namespace=kube-system", "deployment/coredns", "--timeout=60s");
+    });
+});
