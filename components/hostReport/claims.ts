@@ -49,7 +49,7 @@ function whyUnbound(claim: string, created: string, className: string, storage: 
         return undefined;
     }
     const [said] = events.get(`PersistentVolumeClaim/${claim}`) ?? (needsPod ? events.get(`Pod/${pod}`) : []) ?? [];
-    const cause = said?.slice(1, -1) ?? `its provisioner ${provisioner} has made no volume`;
+    const cause = unquoted(said) ?? `its provisioner ${provisioner} has made no volume`;
     return redAfter(needsPod ? podCreated : created, now, `cannot be bound: ${cause}`, describe(claim));
 }
 
@@ -58,7 +58,8 @@ function whyUnusable(claim: string, volume: string, storage: Storage): Finding |
     if (!volumes.has(volume)) {
         return red(`has lost its volume ${volume}`, "create that PersistentVolume again, or delete the claim");
     }
-    const terms = (volumes.get(volume) ?? []).slice(1).map(requirementsOf);
+    const [, hostPath, ...affinity] = volumes.get(volume) ?? [];
+    const terms = affinity.map(requirementsOf);
     // Each driver has its own label for a node's name. Others are for zones.
     const tiedTo = terms.flat().flatMap(({ key, values }) => (/host|node/.test(key) ? values : []));
     const advice =
@@ -71,10 +72,10 @@ function whyUnusable(claim: string, volume: string, storage: Storage): Finding |
         const words = `has its volume on ${places.join(", ")}, where the cluster has no node`;
         return (pod ? red : yellow)(words, advice);
     }
-    const [said = ""] = events.get(`Pod/${pod}`) ?? [];
-    return said.includes(volume)
-        ? redAfter(created, now, `cannot be mounted: ${said.slice(1, -1).replaceAll('\\"', '"')}`, advice)
-        : undefined;
+    // kubelet names the volume, and containerd the folder that it cannot create.
+    const said = unquoted(events.get(`Pod/${pod}`)?.[0]) ?? "";
+    const isAboutIt = [`"${volume}"`, hostPath].some((name) => name && said.includes(name));
+    return isAboutIt ? redAfter(created, now, `cannot be mounted: ${said}`, advice) : undefined;
 }
 
 interface Requirement {
@@ -92,6 +93,10 @@ function requirementsOf(term: string): Requirement[] {
 
 function fits({ labels }: NodeAnswer, term: Requirement[]): boolean {
     return term.every(({ key, values }) => values.some((value) => labels.includes(`${key}=${value}`)));
+}
+
+function unquoted(text: string | undefined): string | undefined {
+    return text?.slice(1, -1).replaceAll('\\"', '"');
 }
 
 function redAfter(since: string, now: number, words: string, advice: string): Finding {

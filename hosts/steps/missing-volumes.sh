@@ -1,7 +1,7 @@
 # missing-volumes [new]: prints "missing=NAME" for each local volume whose data this host lacks. The list on stdin has lines
 # "NAME CREATED kept|given-up PATH". Before the host joins, or with "new", it blocks the paths of the kept ones with a link that leads
-# nowhere: kubelet and containerd create a missing folder, but fail at such a link.
-# Source: Kubernetes 1.37.2, pkg/volume/hostpath/host_path.go (checkTypeInternal), pkg/volume/local/local.go (getGlobalLocalPath)
+# nowhere: containerd creates a missing folder, but fails at such a link.
+# Source: containerd 2.3, internal/cri/opts/spec_linux_opts.go (WithMounts)
 set -euo pipefail
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"

@@ -112,6 +112,7 @@ describePart("a cluster from its bucket", { hosts: ["m1"] }, () => {
         await isRestored();
         cluster.kubectl("get", "nodes", `--kubeconfig=${file("former-kubeconfig")}`);
         await storeCannotMount(cluster);
+        assert.match(cluster.stack.status().output, /data-store-0 cannot be mounted/);
         assert.equal(cluster.stack.command("snapshot", "--key").stdout, readFileSync(file("key.txt"), "utf8"));
         assert.equal(cluster.stack.testRestore().status, 0);
     });

@@ -41,8 +41,8 @@ export function storeRunsOn(cluster: LabCluster, volume: string): void {
 }
 
 export async function storeCannotMount(cluster: LabCluster): Promise<void> {
-    const failed = "--field-selector=involvedObject.name=store-0,reason=FailedMount";
-    for (const end = Date.now() + 180_000; Date.now() < end;) {
+    const failed = "--field-selector=involvedObject.name=store-0,reason=Failed";
+    for (const end = Date.now() + 120_000; Date.now() < end;) {
         const uid = cluster.kubectl("get", "pod/store-0", "--ignore-not-found", "--output=jsonpath={.metadata.uid}");
         if (uid && cluster.kubectl("get", "events", `${failed},involvedObject.uid=${uid}`, "--output=name")) {
             return;

@@ -7,7 +7,7 @@ describe("a claim", () => {
     const [old, young] = ["2027-01-01T00:00:00Z", "2027-01-01T00:59:30Z"];
     const pending = (className: string, created = old) => ["claim", "shop/data", "Pending", created, className, ""];
     const bound = ["claim", "shop/data", "Bound", old, "local", "one"];
-    const volume = (term: string) => ["volume", "one", "Bound", term];
+    const volume = (term: string) => ["volume", "one", "Bound", '"/srv/a"', term];
     const lazyClass = ["class", "local", "WaitForFirstConsumer", "example.com/local"];
     const pod = (created = old) => ["waiting", "shop/data", "shop/db-0", created];
 
@@ -40,7 +40,22 @@ describe("a claim", () => {
 
     it("is fine on a node that exists, or on any node", () => {
         assert.equal(problemOf(bound, volume("kubernetes.io/hostname=w9,w1, zone=a, "), pod()), "");
-        assert.equal(problemOf(bound, ["volume", "one", "Bound"], pod()), "");
+        assert.equal(problemOf(bound, ["volume", "one", "Bound", ""], pod()), "");
+    });
+
+    it("is named if its pod fails at its volume or its folder, and not for another reason", () => {
+        const withEvent = (message: string) =>
+            problemOf(bound, volume("kubernetes.io/hostname=w1, "), pod(), [
+                "event",
+                "Pod/shop/db-0",
+                JSON.stringify(message),
+            ]);
+        assert.match(
+            withEvent('failed to mkdir "/srv/a": file exists'),
+            /^red: .* mounted: failed to mkdir "\/srv\/a".*\[w1\]/,
+        );
+        assert.match(withEvent('MountVolume.SetUp failed for volume "one"'), /^red: .* cannot be mounted/);
+        assert.equal(withEvent('Failed to pull image "someone/db"'), "");
     });
 
     it("is to be given up only with a node, and not with a zone", () => {
