@@ -107,14 +107,15 @@ tell_proxy_settings() {
     {{- end}}'
 }
 
-# tell_claims SECONDS: a cluster without claims costs one query. Prints nothing unless all queries succeed.
+# tell_claims SECONDS: a cluster without claims costs one query. Prints nothing unless the objects can be listed.
 tell_claims() {
-  local claims others waiting events='' deadline=$((SECONDS + $1))
+  local claims others events waiting phases=status.phase=Pending deadline=$((SECONDS + $1))
   claims=$(list_storage persistentvolumeclaims) && [ -n "$claims" ] || return 0
-  others=$(list_storage persistentvolumes,storageclasses) && waiting=$(list_storage pods --field-selector status.phase=Pending) || return 0
-  if [[ -n $waiting || $claims == *$'\tPending\t'* ]]; then
-    events=$(list_storage events --field-selector type=Warning --sort-by .lastTimestamp) || true
-  fi
+  others=$(list_storage persistentvolumes,storageclasses) || return 0
+  events=$(list_storage events --field-selector type=Warning --sort-by .lastTimestamp) || true
+  # A pod whose node has returned with an empty disk stays Running. Listing all pods takes long, so it needs such an event.
+  if [[ $events == *@(mkdir|MountVolume)* ]]; then phases=status.phase!=Failed,status.phase!=Succeeded; fi
+  waiting=$(list_storage pods --field-selector "$phases") || return 0
   printf '%s\n' "$claims" "$others" "$waiting" "$events"
 }
 
