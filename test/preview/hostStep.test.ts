@@ -46,11 +46,11 @@ describe("steps of this project's plugin (package/hostStep.ts)", function () {
         assert.doesNotMatch(host + join + node, /PRIVATE KEY/);
     });
 
-    it("need two connections for a new worker, three to check the result, and none for a new login key", () => {
+    it("need two connections for a new worker, one for its volumes, three to check the result, and none for a new login key", () => {
         const before = cluster.hosts.connections();
         cluster.configure(cluster.config({}, undefined, ["w1", "w2"]));
         cluster.stack.upOrThrow("--target", "**-w2**", "--target-dependents");
-        assert.equal(cluster.hosts.connections() - before, 2 + 3);
+        assert.equal(cluster.hosts.connections() - before, 2 + 1 + 3);
         assert.deepEqual(cluster.hosts.stepsOn("127.0.0.22").sort(), ["join", "prepare"]);
 
         const earlier = cluster.hosts.stepsOn(address);

@@ -288,7 +288,7 @@ describe("a host in trouble, at a real sshd", () => {
             const said: string[] = [];
             const options = {
                 from: "m1",
-                snapshot: "one",
+                snapshot: command === restore ? "one" : undefined,
                 agreed: async () => false,
                 say: (words) => said.push(words),
             };

@@ -51,7 +51,9 @@ describe("the state with 'runner: command'", function () {
     it("keeps the scripts of a host that cannot store them, and the next run changes nothing", () => {
         const { hosts, stack } = cluster;
         configure(3, 9);
-        hosts.runWith("cat >/dev/null; case $SSH_ORIGINAL_COMMAND in */var/cache/*) echo full >&2; exit 1 ;; esac");
+        hosts.runWith(
+            `cat >/dev/null; case $SSH_ORIGINAL_COMMAND in */var/cache/*) echo full >&2; exit 1 ;; *persistentvolumes*) echo '{"items":[]}' ;; esac`,
+        );
         const { output } = stack.upOrThrow();
         hosts.thaw();
         assert.match(output, /warning: The scripts could not be stored on the host before lean-w9-host.*: full/);

@@ -1,11 +1,12 @@
 import * as pulumi from "@pulumi/pulumi";
 import { activeWorkers } from "../../../config/pools";
-import { addedNodes, leavingNodes } from "../previousCluster";
+import { leavingNodes } from "../previousCluster";
 import type { Run } from "../run";
 import { someNames } from "../someNames";
 import { failedTo } from "../work/failedTo";
 import { freeClaims, type LocalVolume, listVolumes, missingOn, volumeInWords, volumesOn } from "../work/localVolumes";
 import { forgetLostNodes } from "./forgetLostNodes";
+import { guardMissingData } from "./guardMissingData";
 import { joinWorkers } from "./joinWorkers";
 import { recordChanges } from "./recordChanges";
 
@@ -15,14 +16,16 @@ import { recordChanges } from "./recordChanges";
  * @returns the volumes that stay
  */
 export function freeLostClaims(run: Run): Promise<LocalVolume[]> {
-    const { plan, previous, work } = run;
+    const { plan, work } = run;
+    const { lacking } = run.of(guardMissingData);
     const after = [...run.of(forgetLostNodes).forgotten, ...run.of(joinWorkers).all];
     const { recorded } = run.of(recordChanges);
     return run.afterChecks(async () => {
-        const added = previous.hasRun ? addedNodes(plan, previous) : [];
-        const names = [...plan.lost.map(({ name }) => name), ...(plan.allowLossOf ?? []), ...added];
-        const isDue = names.length > 0 && (await recorded).record.isRecorded && (await work.mayFollow(after));
-        return isDue ? nameOrFree(run, [...new Set(names)]).catch(failedTo("look after the claims of lost nodes")) : [];
+        if (!(await recorded).record.isRecorded || !(await work.mayFollow(after))) {
+            return [];
+        }
+        const names = new Set([...plan.lost.map(({ name }) => name), ...(plan.allowLossOf ?? []), ...lacking]);
+        return names.size > 0 ? nameOrFree(run, [...names]).catch(failedTo("look after the claims of lost nodes")) : [];
     });
 }
 

@@ -12,8 +12,12 @@ import { initializeCluster } from "./initializeCluster";
 import { prepareControlPlane } from "./prepareControlPlane";
 import { prepareWorkers } from "./prepareWorkers";
 
-/** Returns what the join of a node must wait for. */
-export type DataGuard = (node: ClusterNode) => pulumi.Input<pulumi.Resource>[];
+export interface DataGuard {
+    /** What the join of a node must wait for. */
+    before(node: ClusterNode): pulumi.Input<pulumi.Resource>[];
+    /** The names of the nodes that have lacked data, once all have joined. */
+    lacking: string[];
+}
 
 /**
  * A machine that joins under a former node's name gets that node's volumes, and Kubernetes would start their pods on empty folders.
@@ -23,28 +27,35 @@ export function guardMissingData(run: Run): DataGuard {
     const { previous, work } = run;
     const { initialized } = run.of(initializeCluster);
     const nodes = [...run.of(prepareControlPlane).masters, ...run.of(prepareWorkers)].map(({ config }) => config.name);
+    const lacking: string[] = [];
     let listed: Promise<LocalVolume[]> | undefined;
     const guard = async ({ config: { name }, prepared }: ClusterNode): Promise<pulumi.Resource> => {
         const machine = (await run.checked).machines.find((one) => one.name === name);
         const joins = !previous.joined.has(name) || (machine && hasToRejoin(machine, previous));
         if (joins && (await work.mayFollow([initialized, prepared]))) {
             listed ??= listVolumes(presentMasters(run)).then((list) => volumesOn(nodes, list));
-            await listed
+            const missing = await listed
                 .then((volumes) => blockOrFree(run, name, volumes))
                 .catch(failedTo(`check that ${name} has the data of its local volumes`));
+            if (missing.length > 0) {
+                lacking.push(name);
+            }
         }
         return prepared;
     };
     const mayJoin = ({ config }: ClusterNode): boolean =>
         !previous.joined.has(config.name) || previous.machines.has(config.name);
-    return (node) => (previous.hasRun && work.mayConnect && mayJoin(node) ? [work.start(guard(node))] : []);
+    const isDue = previous.hasRun && work.mayConnect;
+    return { before: (node) => (isDue && mayJoin(node) ? [work.start(guard(node))] : []), lacking };
 }
 
-async function blockOrFree(run: Run, node: string, volumes: LocalVolume[]): Promise<void> {
+/** Returns the volumes whose data the node lacks. */
+async function blockOrFree(run: Run, node: string, volumes: LocalVolume[]): Promise<LocalVolume[]> {
     const isGivenUp = ({ nodes }: LocalVolume): boolean =>
         nodes.length === 1 && Boolean(run.plan.allowLossOf?.includes(node));
     const missing = await missingOn(run, node, volumes, { isNew: run.inputs.restore !== undefined, isGivenUp });
     await freeClaims(run, missing.filter(isGivenUp), presentMasters(run));
+    return missing;
 }
 
 /** If all masters are replaced, only those that leave answer before the joins. */

@@ -20,6 +20,6 @@ export function joinMasters(run: Run): Rollout<JoiningMaster> {
     const adopted = masters.filter(({ config }) => config.adopt);
     const others = masters.filter(({ config }) => !config.adopt);
     return oneAtATime(adopted, (master, earlier) => master.join([...after, ...earlier])).and(
-        allAtOnce(others, (master) => master.join([...after, ...guarded(master)])),
+        allAtOnce(others, (master) => master.join([...after, ...guarded.before(master)])),
     );
 }

@@ -16,6 +16,6 @@ export function joinWorkers(run: Run): Rollout<JoiningMaster | Worker> {
     const { initialized } = run.of(initializeCluster);
     const after = [initialized, ...run.of(forgetLostNodes).forgotten, run.of(updateMasters).ready, run.of(grantAccess)];
     const guarded = run.of(guardMissingData);
-    const joined = allAtOnce(run.of(prepareWorkers), (worker) => worker.join([...after, ...guarded(worker)]));
+    const joined = allAtOnce(run.of(prepareWorkers), (worker) => worker.join([...after, ...guarded.before(worker)]));
     return joined.and(run.of(joinMasters));
 }
