@@ -112,6 +112,8 @@ export const scenarios: Record<string, string> = {
     updateComponent:
         "A component without optional settings gets encryption and an audit log. Snapshots of a member that is cut off, and after a CA rotation",
     realAddons: "metrics-server, cert-manager and Prometheus, as the docs describe them",
+    platform:
+        "A [cloud controller](addons.md#a-cloud-controller) initializes nodes, and workers join, leave and are lost. [Velero](addons.md#back-up-volumes) backs up a namespace with its volume, and restores it in another cluster",
     hosts: "Hosts with different networks, shells and SSH settings, a proxy, and Debian 13. A worker with remains of k3s and an expired certificate joins, and is upgraded and repaired",
     usedHosts:
         "A former keepalived and a former pod network are refused before anything is installed. A master with Debian's containerd configuration runs pods",

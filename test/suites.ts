@@ -110,6 +110,7 @@ const furtherPieces: Record<string, string[]> = {
     maintenanceWithCommands: ["lab-rootfs-dnf"],
     mistakes: ["bundle@1.36.3"],
     oldVersions: oldReleases.map(({ kubernetes }) => `bundle@${kubernetes}`),
+    platform: ["cloud-controller", "velero", "versitygw"],
     policyAgent: ["lab-vm", "policy-agent"],
     paused: [previousBundle],
     rhel: [previousBundle, "lab-rootfs-dnf"],

@@ -4,6 +4,7 @@ import { sudoRs } from "../lab/sudoRs";
 import { labVmImage } from "../lab/vmImage";
 import { addons } from "./addons";
 import { cilium } from "./cilium/cilium";
+import { cloudController } from "./cloudController/cloudController";
 import { goPiece } from "./go";
 import { bundle, derivedBundles, earlierBundles } from "./kubernetes/bundle";
 import { conformanceSuite } from "./kubernetes/conformance/suite";
@@ -16,6 +17,7 @@ import { languages } from "./pulumi/languages";
 import { plugins } from "./pulumi/plugins";
 import { shfmt } from "./shfmt";
 import { traefik } from "./traefik";
+import { velero } from "./velero/velero";
 import { versitygw } from "./versitygw";
 
 /** Pieces that only the hosts of a lab run. */
@@ -39,6 +41,8 @@ export const pieces: Piece[] = [
     addons,
     cilium,
     policyAgentImage,
+    cloudController,
+    velero,
     ...languages,
     goPiece,
 ];

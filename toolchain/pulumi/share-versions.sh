@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# share-versions.sh KUBERNETES_VERSION: gives the engine, the plugins, CoreDNS, flannel and crictl the dependency versions
-# of that Kubernetes release and of each other, so that Go compiles their common packages once. A person runs it after
-# changing a version, a build never does.
+# share-versions.sh KUBERNETES_VERSION: gives the engine, the plugins, CoreDNS, flannel, crictl, Velero and the tests' cloud
+# controller the dependency versions of that Kubernetes release and of each other, so that Go compiles their common packages
+# once. A person runs it after changing a version, a build never does.
 set -euo pipefail
 
 # These stay as new as the engine asks for. Kubernetes' API types and clients, which cost most, do not import them.
@@ -66,10 +66,13 @@ follow engine "$shared"
 shared+=$'\n'$(required engine "$not_from_engine")
 follow bridge "$shared"
 follow kubernetes-plugin "$shared"
+follow ../velero/module "$shared" \
+  github.com/vmware-tanzu/velero{/cmd/velero{,-restore-helper},-plugin-for-aws/{velero-plugin-for-aws,hack/cp-plugin}}
 follow ../command-plugin "$(required kubernetes-plugin)"
 
 shared=$(required "$wrappers/kubernetes-$version" "$not_for_bundle")
 follow "$wrappers/coredns-$(jq -r .coredns "../kubernetes/releases/$version.json")" "$shared" github.com/coredns/coredns
+follow ../cloudController "$shared" .
 follow "$(newest cri-tools)" "$shared" sigs.k8s.io/cri-tools/cmd/crictl
 follow "$(newest flannel)" "$shared" \
   github.com/flannel-io/flannel/pkg/{ipmatch,subnet/...,trafficmngr/...,backend/{vxlan,wireguard}}
