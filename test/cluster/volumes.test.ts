@@ -84,8 +84,13 @@ describePart("local volumes", { hosts: ["m1", "w1", "w2"] }, () => {
         await cluster.lab.ssh("w2", "test -e /srv/volumes/second/rows");
     });
 
+    it("keep the packages of their driver if the names are dropped", async () => {
+        const packages = { ...cluster.settings.packages, extra: undefined };
+        cluster.up({ addons: [], allowLossOf: undefined, packages });
+        assert.ok(await hasProgram("m1", "driver"));
+    });
+
     it("and CoreDNS let the last worker leave when nothing needs it", () => {
-        cluster.up({ addons: [], allowLossOf: undefined });
         cluster.kubectl("delete", "pvc/data-store-0", "pv/third");
         cluster.upWithHosts({ w1: null }, { pools: undefined });
         cluster.kubectl("rollout", "status", "--namespace=kube-system", "deployment/coredns", "--timeout=60s");
