@@ -104,19 +104,22 @@ class Download {
     async *chunks(): AsyncGenerator<Uint8Array> {
         const { name, size } = this.snapshot;
         let [read, shown] = [0, 0];
-        try {
-            for await (const chunk of this.source) {
-                if (Date.now() - shown > 10_000) {
-                    shown = Date.now();
-                    this.say(`Checks the snapshot ${name}: ${mebibytes(read)} of ${mebibytes(size)} MiB …`);
-                }
-                read += chunk.length;
-                yield chunk;
+        for (let next = await this.next(); !next.done; next = await this.next()) {
+            if (Date.now() - shown > 10_000) {
+                shown = Date.now();
+                this.say(`Checks the snapshot ${name}: ${mebibytes(read)} of ${mebibytes(size)} MiB …`);
             }
-        } catch (error) {
-            this.failure = (error as Error).message;
-            throw error;
+            read += next.value.length;
+            yield next.value;
         }
+    }
+
+    /** A stream throws the errors of its reader into `chunks`, so a `try` there would take them for those of the transfer. */
+    private next(): Promise<IteratorResult<Buffer>> {
+        return this.source.next().catch((error: Error) => {
+            this.failure = error.message;
+            throw error;
+        });
     }
 
     async end(): Promise<void> {

@@ -1,7 +1,6 @@
 # missing-volumes [new]: prints "missing=NAME" for each local volume whose data this host lacks. The list on stdin has lines
 # "NAME CREATED kept|given-up PATH". Before the host joins, or with "new", it blocks the paths of the kept ones with a link that leads
 # nowhere: containerd creates a missing folder, but fails at such a link.
-# Source: containerd 2.3, internal/cri/opts/spec_linux_opts.go (WithMounts)
 set -euo pipefail
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
@@ -23,7 +22,7 @@ lacks_data() {
 
 # block NAME PATH
 block() {
-  { [ ! -e "$2" ] || run rmdir "$2"; } && run mkdir -p "$(dirname "$2")" && run ln -s "$nowhere" "$2" \
+  { { [ ! -e "$2" ] || run rmdir "$2"; } && run mkdir -p "$(dirname "$2")" && run ln -s "$nowhere" "$2"; } \
     || die "the volume $1 had its data in $2, which is empty here and cannot be blocked" \
       "put the data back, or unmount that folder, or give the claim up with allowLossOf: [$NODE_NAME]; then run 'pulumi up' again"
   say "lacks the data of the volume $1, so no pod can mount $2"

@@ -64,6 +64,11 @@ describe("an upload that this machine checks", () => {
         }
     });
 
+    it("is damaged also if that shows before the download has ended", async () => {
+        const object = Buffer.concat([recorded.object.subarray(0, 3000), Buffer.alloc(20_000_000)]);
+        await assert.rejects(open({ ...recorded, object }), /is damaged/);
+    });
+
     it("is not called damaged if the server refuses it", async () => {
         server.fault = ({ action }) => action === "GET" && s3Error(403, "AccessDenied");
         await assert.rejects(open(recorded), /cannot be fetched .*403/).finally(() => {
