@@ -41,9 +41,10 @@ describe("kubeadm-ha", () => {
     });
 
     for (const [line, status, words] of [
-        ["recover --snapshot one --all-lost", 1, /'--all-lost' cannot be used with option '--snapshot/],
+        ["recover --key key.txt --all-lost", 1, /'--key <file>' cannot be used with option '--all-lost/],
+        ["recover --all-lost --rehearse prod/", 1, /--rehearse needs --key/],
         ["recover --from m1 --all-lost", 1, /'--all-lost' cannot be used with option '--from/],
-        ["recover --yes", 1, /--from, --snapshot, --all-lost or --state is missing/],
+        ["recover --yes", 1, /--from, --snapshot, --all-lost, --key or --state is missing/],
         ["snapshot --test --key", 1, /'--key' cannot be used with option '--test'/],
         ["status --json --svg", 2, /'--json' cannot be used with option '--svg'/],
         ["check --jsno", 2, /Did you mean --json\?/],

@@ -120,6 +120,7 @@ export function settingChanges(folder: string): Map<string, SettingChange> {
         ),
         ...changes({ "network.cni": "flannel" }, { "network.policies": false }),
         ...changes({}, { "ssh.hostKeys": "firstUse", allowLossOf: ["m1"], "kubeadm.bindPort": 6444 }),
+        ...changes({ "packages.source": "apt" }, { "packages.extra": ["open-iscsi"] }),
         ...changes({ ...withWorker, pools: { gpu: {} }, "workers[].pool": "gpu" }, { pools }),
         ...changes({ ...withWorker, pools }, { "workers[].pool": "gpu" }),
         ...hostChanges(),

@@ -29,13 +29,7 @@ const refusedBy: [RegExp, string][] = [
 const instructions = /\.reset$|^initMaster$|^etcd\.initHost$/;
 
 /** Settings that only decide whether a run goes on. */
-const permissions = [
-    "allowLossOf",
-    "ssh.hostKeys",
-    "drain.workloadTimeoutSeconds",
-    "drain.onWorkloadTimeout",
-    "upgrade.acceptLoss",
-];
+const permissions = ["ssh.hostKeys", "drain.workloadTimeoutSeconds", "drain.onWorkloadTimeout", "upgrade.acceptLoss"];
 
 describe("a change of a setting", () => {
     const settings = [...new Set(settingsBelow(jsonSchemaOf(clusterConfig), ""))];

@@ -62,6 +62,7 @@ describe("scripts for a host", () => {
                 "drain",
                 "join",
                 "maintain",
+                "missing-volumes",
                 "patch",
                 "prepare",
                 "reset",
