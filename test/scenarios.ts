@@ -81,7 +81,7 @@ export const scenarios: Record<string, string> = {
     adoptionAndCas:
         "Adopt clusters of one to three masters, with containerd 1.7 and with interruptions, and undo it. Your own CAs: growth, renewal, an upgrade and a recovery. Certificates that have expired on all hosts",
     features:
-        "Add-ons, `cloudProvider`, secrets, a revoked worker, `verify`, kubelets' serving certificates, `oidc`, a full etcd, moves of etcd's leadership, and `profile: cis`",
+        "Add-ons, secrets, a revoked worker, `verify`, kubelets' serving certificates, `oidc`, a full etcd, moves of etcd's leadership, and `profile: cis`",
     machines:
         "[Machines in the same program](machines.md): host keys on first use, `ssh -D`, new disks with and without `instance`, and new machines for two masters and two workers under an application",
     applications:

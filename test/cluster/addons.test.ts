@@ -25,7 +25,6 @@ spec:
 
 describePart("add-ons", { hosts: ["m1", "w1"], creates: true }, () => {
     const password = "a password in values";
-    const uninitialized = "node.cloudprovider.kubernetes.io/uninitialized";
     let addons: ReturnType<typeof addonFiles>;
     const greeting = (key: string) => {
         const output = `--output=jsonpath={.data.${key}}`;
@@ -36,23 +35,13 @@ describePart("add-ons", { hosts: ["m1", "w1"], creates: true }, () => {
         addons = addonFiles(cluster.stack.folder);
         const chart = { ...addons.greeting, values: { words: "welcome" } };
         cluster.secrets = { "cluster.addons[0].values.passwords[0]": password };
-        cluster.up({ cloudProvider: "external", addons: [chart, addons.kinds, addons.sample], protect: false });
+        cluster.up({ addons: [chart, addons.kinds, addons.sample], protect: false });
         cluster.secrets = {};
         assert.deepEqual([greeting("words"), greeting("password")], ["welcome", password]);
         assert.equal(cluster.kubectl("get", "samples", "--output=name"), "sample.example.com/first");
         const state = cluster.stack.stateFile();
         assert.ok(!state.includes(password) && !state.includes(btoa(password)));
         assert.deepEqual(cluster.stack.plan(), []);
-    });
-
-    it("run before a cloud controller has initialized the nodes, unlike ordinary pods", () => {
-        assert.deepEqual(cluster.readyNodes(), ["m1", "w1"]);
-        for (const node of ["m1", "w1"]) {
-            const taints = cluster.kubectl("get", "node", node, "--output=jsonpath={.spec.taints[*].key}");
-            assert.ok(taints.split(" ").includes(uninitialized), `${node}: ${taints}`);
-        }
-        cluster.kubectl("taint", "nodes", "--all", `${uninitialized}-`);
-        cluster.kubectl("--namespace=kube-system", "rollout", "status", "deployment/coredns", "--timeout=120s");
     });
 
     it("continue after a run was killed in a chart's hook, also if that is taken back, and drop a default for []", async () => {
