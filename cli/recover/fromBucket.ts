@@ -5,6 +5,7 @@ import type { UploadedCluster } from "../../components/hostFiles/uploadedCluster
 import { type RecoveredValues, recoveredNames } from "../../components/pki/recovered";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { type ProjectFields, readProject } from "../../config/files/readProject";
+import { uploadPrefix } from "../../config/schema/snapshots";
 import type { Bucket } from "../bucket";
 import { storedSnapshots } from "../snapshots";
 import { clusterKey, configOfStack, hostsOfStack } from "../stack/clusterHosts";
@@ -44,7 +45,7 @@ export async function recoverFromBucket(options: FromBucketOptions): Promise<num
     }
     const hosts = hostsOfStack(settings);
     const { plan } = hosts;
-    const ownPrefix = plan.snapshots.s3?.prefix ?? `${stack.name}/`;
+    const ownPrefix = uploadPrefix(plan.snapshots.s3, stack.name);
     if (rehearse === ownPrefix) {
         refuse([
             `This stack has the original's prefix '${rehearse}', so a cluster that it creates later would upload there. Give it another snapshots.s3.prefix.`,

@@ -1,6 +1,6 @@
 import { shellSettings } from "../../components/hostFiles/hostSettings";
+import { snapshotKeyFile } from "../../components/hostFiles/snapshotKeyFile";
 import { complete, runStep } from "../hostSteps";
-import { snapshotKeyFile } from "../snapshotKeyFile";
 import { listSnapshots } from "../snapshots";
 import { type ClusterInState, findHost, type HostInState } from "../stack/clusterInState";
 import { onlyCluster } from "../stack/stack";

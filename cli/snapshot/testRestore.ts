@@ -1,6 +1,6 @@
+import { snapshotKeyFile } from "../../components/hostFiles/snapshotKeyFile";
 import { commandLine } from "../../config/commandLine";
 import { complete, runStep } from "../hostSteps";
-import { snapshotKeyFile } from "../snapshotKeyFile";
 import { listSnapshots } from "../snapshots";
 import type { ClusterInState } from "../stack/clusterInState";
 import { table } from "../table";

@@ -13,7 +13,7 @@ import type { StoredResource } from "../../components/pulumi/state";
 import type { HostStepName } from "../../components/pulumi/steps";
 import type { Elevation } from "../../components/ssh/sudo";
 import { recordName } from "../../components/state/hostRecord";
-import { snapshots } from "../../config/schema/snapshots";
+import { snapshots, uploadPrefix } from "../../config/schema/snapshots";
 import type { Bucket } from "../bucket";
 
 type Connection = types.input.remote.ConnectionArgs;
@@ -146,7 +146,7 @@ export function findHost(clusters: ClusterInState[], from: string, kind: "master
 
 function bucketOf({ name, applied, s3SecretAccessKey: secretAccessKey }: PreviousCluster): Bucket | undefined {
     const s3 = snapshots.shape.s3.safeParse(applied?.config?.snapshots?.s3).data;
-    return s3 && { ...s3, prefix: s3.prefix ?? `${name}/`, secretAccessKey };
+    return s3 && { ...s3, prefix: uploadPrefix(s3, name), secretAccessKey };
 }
 
 /** The order of resources in a state differs from run to run. */

@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import type { ClusterPlan } from "../../config/clusterPlan";
+import { uploadPrefix } from "../../config/schema/snapshots";
 import { ConfigError } from "../../config/validation/configError";
 import { ageKey } from "../hostFiles/ageKey";
 import { shellSettings } from "../hostFiles/hostSettings";
@@ -58,7 +59,7 @@ export function storeSnapshots(
                 path: "/etc/kubeadm-ha/snapshot-store.conf.new",
                 mode: "0600",
                 content: shellSettings({
-                    ...storeSettings({ ...s3, prefix: s3.prefix ?? `${cluster}/` }, secret),
+                    ...storeSettings({ ...s3, prefix: uploadPrefix(s3, cluster) }, secret),
                     RECIPIENTS: [ageKey(Buffer.from(own, "base64")).recipient, ...recipients].join(" "),
                 }),
             },

@@ -6,6 +6,7 @@ import { ageKey } from "./ageKey";
 import { type DeliveredFile, listFile } from "./delivery";
 import { etcdPrefix } from "./etcdEndpoints";
 import { shellSettings } from "./hostSettings";
+import { snapshotKeyFile } from "./snapshotKeyFile";
 
 /** Name of the ValidatingAdmissionPolicy, and of its binding, that keeps the pods of a restored cluster from starting. */
 export const heldPodsPolicy = "kubeadm-ha-held-pods";
@@ -59,7 +60,7 @@ export function firstDataFiles({ plan, snapshot, store, snapshotKey, networkAcco
             mode: "0600",
             content: shellSettings({ ...store, SNAPSHOT: snapshot }),
         },
-        { path: "/run/kubeadm-ha/snapshot-identity", mode: "0600", content: identity },
+        ...snapshotKeyFile(identity),
         listFile("first-data-edits", edits),
     ];
 }

@@ -47,3 +47,8 @@ export const snapshots = z.strictObject({
         .describe("Public keys of age that can decrypt stored snapshots, in addition to the stack's own key.")
         .meta({ examples: [["age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p"]] }),
 });
+
+/** The prefix of a cluster's uploads. */
+export function uploadPrefix(bucket: { prefix?: string } | undefined, cluster: string): string {
+    return bucket?.prefix ?? `${cluster}/`;
+}

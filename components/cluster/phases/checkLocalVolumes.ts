@@ -64,7 +64,7 @@ async function lossesOf(run: Run): Promise<Loss[]> {
 }
 
 /** @param list that of `listVolumes` */
-export function lossesIn(nodes: string[], list: string): Loss[] {
+function lossesIn(nodes: string[], list: string): Loss[] {
     return volumesOn(nodes, list).map((volume) => ({
         nodes: volume.nodes,
         description: volumeInWords(volume),
