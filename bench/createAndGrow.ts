@@ -49,7 +49,7 @@ export async function createAndGrow(say: Say, { rounds = 3, against, script = tr
                 "masters and two workers, with all nodes Ready. Grow: from three masters to five. The bundle is on " +
                 "the hosts' disks. The script is the best one that we could write " +
                 "([bench/by-hand](../bench/by-hand)). It uses the same bundle and checksums, runs in parallel what " +
-                "can run in parallel, and has one shared SSH connection to each host. Unlike `init`, it sets up no encryption, audit log, snapshots or health check. Only `pulumi up` also [checks the hosts](concepts.md#what-a-run-does) at the end.",
+                "can run in parallel, and has one shared SSH connection to each host. Unlike kubeadm-ha, it sets up no encryption, audit log, snapshots or health check. Only `pulumi up` also [checks the hosts](start.md#what-a-run-does) at the end.",
             "Our own cost is the time in which no step runs on any host, or only steps that the script lacks.",
         ],
         tables: tables(),

@@ -25,7 +25,7 @@ export async function growth(say: Say, { rounds = 3, sizes = [2, 30], against }:
         pictures: [],
         limits: [
             "The engine writes the whole state before and after each operation, with a backup each time. " +
-                "A [bucket](operations/large-clusters.md#the-state) gets each write, but no backup, as an upload.",
+                "A [bucket](nodes.md#large-clusters) gets each write, but no backup, as an upload.",
         ],
     };
 }

@@ -36,7 +36,10 @@ const program = new Command("npm run bench --")
     .addArgument(new Argument("[names...]", "default: all").choices(benches.map(({ name }) => name)))
     .option("--rounds <number>", "how often each side is measured", Number)
     .option("--sizes <n,n…>", "numbers of workers", (sizes) => sizes.split(",").map(Number))
-    .option("--against <commit>", "create, growth and up also measure the package of this commit")
+    .option(
+        "--against <commit>",
+        "create, growth and up also measure the package of this commit; results are only printed",
+    )
     .option("--no-script", "create leaves out the shell script; results are only printed")
     .option("--note <text>", "sets the note at the top of the page; an empty one removes it")
     .addOption(new Option("--page", "only writes the page from earlier results").conflicts(["rounds", "sizes"]))
@@ -72,7 +75,7 @@ async function runBench({ name, run }: Bench, options: BenchOptions): Promise<vo
     console.log(`\n== ${name}`);
     const started = Date.now();
     const section = await run(console.log, options);
-    if (options.script) {
+    if (options.script && !options.against) {
         keep(name, section);
     }
     console.log(`== ${name}: ${inWords((Date.now() - started) / 1000)}\n`);

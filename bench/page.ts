@@ -17,7 +17,7 @@ const head = `# Performance
 medians, usually of three rounds, with the range in brackets. A time without a range is of one round.
 The seconds are valid only for that machine (%MACHINE%), so compare the ratios.
 The benchmarks use the installed package, \`runner: command\`, a file backend, and \`pulumi up --skip-preview\`.
-[The lab](lab.md#commands) has the times of the everyday commands.
+[The lab](contributing/lab.md#commands) has the times of the everyday commands.
 `;
 
 /** Returns the text of docs/performance.md. */
@@ -39,6 +39,10 @@ function partOf({ name, title, version, outdated, words, tables, pictures, limit
 }
 
 function asMarkdown({ titles, rows }: Table): string {
-    const line = (cells: string[]) => `| ${cells.join(" | ")} |`;
-    return [line(titles), `|${"---|".repeat(titles.length)}`, ...rows.map(line)].join("\n");
+    // The columns that compare versions say nothing on a page with one version.
+    const columns = [...titles.keys()].filter(
+        (at) => !rows.every((row) => ["this version", "1.00 ×"].includes(row[at])),
+    );
+    const line = (cells: string[]) => `| ${columns.map((at) => cells[at]).join(" | ")} |`;
+    return [line(titles), `|${"---|".repeat(columns.length)}`, ...rows.map(line)].join("\n");
 }

@@ -54,7 +54,7 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
     command(
         "bundle",
         "Downloads the programs and images of a Kubernetes version, for hosts without the internet",
-        "Verifies checksums, continues after an interruption, and prints the settings for the stack file (docs/bundles.md). Exit status: 0 if the bundle is complete, else 1.",
+        "Verifies checksums, continues after an interruption, and prints the settings for the stack file (docs/hosts.md#bundles). Exit status: 0 if the bundle is complete, else 1.",
         1,
     )
         .argument("<version>", "version of Kubernetes, 1.x.y")
@@ -78,7 +78,7 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
     command(
         "check-plan",
         "Describes a plan of 'pulumi preview --json', and refuses a dangerous one",
-        "Exit status: 0 if the plan passes, else 1 (docs/ci.md).",
+        "Exit status: 0 if the plan passes, else 1 (docs/team.md#previews-in-ci).",
         1,
     )
         .argument("[plan.json]", "file with the plan; default: stdin")
@@ -92,7 +92,7 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
     onCluster(
         "cis",
         "Checks the hosts with the controls of the CIS Kubernetes Benchmark 1.12",
-        "Changes nothing (docs/hardening.md). Exit status: 0 if no control fails that is not accepted, 1 if one fails, 2 if a host cannot be asked.",
+        "Changes nothing (docs/security.md#hardening). Exit status: 0 if no control fails that is not accepted, 1 if one fails, 2 if a host cannot be asked.",
         2,
         () => require("./cis/main"),
     )
@@ -112,7 +112,7 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
     onCluster(
         "defragment",
         "Frees the unused space in etcd's database, and clears the alarm NOSPACE",
-        "Takes a snapshot, compacts, and defragments one member at a time (docs/operations/etcd.md). Exit status: 0 if all members are defragmented and etcd accepts writes, else 1.",
+        "Takes a snapshot, compacts, and defragments one member at a time (docs/snapshots.md#etcds-size). Exit status: 0 if all members are defragmented and etcd accepts writes, else 1.",
         1,
         () => require("./defragment/main"),
     )
@@ -127,7 +127,7 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
     command(
         "init",
         "Writes a project for a list of hosts, or for a running kubeadm cluster",
-        "A host is [USER@]HOST[:PORT]. Shows the fingerprints of the hosts for approval, writes the project and known_hosts, selects the stack, and runs check. Overwrites nothing, and changes no host (docs/init.md). Exit status: that of check; 2 if nothing was written.",
+        "A host is [USER@]HOST[:PORT]. Shows the fingerprints of the hosts for approval, writes the project and known_hosts, selects the stack, and runs check. Overwrites nothing, and changes no host (docs/start.md#write-the-project). Exit status: that of check; 2 if nothing was written.",
         2,
     )
         .option("--master <host>", "host of a master; can be repeated", more)
@@ -163,7 +163,7 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
     onCluster(
         "recover",
         "Brings a cluster back after the loss of etcd's quorum, of data, of all masters, or of Pulumi's state",
-        "See docs/recovery.md, docs/operations/snapshots.md and docs/lost-state.md.",
+        "See docs/emergencies.md and docs/snapshots.md.",
         1,
         () => require("./recover/main"),
     )
@@ -202,7 +202,7 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
     onCluster(
         "repair",
         "Undoes changes by hand, starts stopped services, and restores Nodes and etcd members",
-        "Shows what it would do, and asks. Uses the settings of the last 'pulumi up' (docs/operations/status.md). Exit status: that of status afterwards; 2 if it cannot begin.",
+        "Shows what it would do, and asks. Uses the settings of the last 'pulumi up' (docs/status.md). Exit status: that of status afterwards; 2 if it cannot begin.",
         2,
         () => require("./repair/main"),
     )
@@ -213,7 +213,7 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
     onCluster(
         "snapshot",
         "Takes a snapshot of etcd on the host of each member, and lists all snapshots",
-        "See docs/operations/snapshots.md.",
+        "See docs/snapshots.md.",
         1,
         () => require("./snapshot/main"),
     )
@@ -240,7 +240,7 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
     onCluster(
         "verify",
         "Proves from a pod on each node that pods reach each other, a Service, DNS and the API server",
-        "Creates pods, a Service and a NetworkPolicy in kube-system, and removes them (docs/operations/verify.md). Exit status: 0 if all works, 1 if a node is not in both the cluster and the configuration, 2 if something fails or could not be tested.",
+        "Creates pods, a Service and a NetworkPolicy in kube-system, and removes them (docs/status.md#verify-the-pod-network). Exit status: 0 if all works, 1 if a node is not in both the cluster and the configuration, 2 if something fails or could not be tested.",
         2,
         () => require("./verify/main"),
     )

@@ -70,7 +70,7 @@ function addressProblems(machine: Machine): string[] {
         .map(
             ({ device, network, prefixLength }) =>
                 `The lab needs the addresses ${devSubnet}.0/24, and ${network}/${prefixLength} is in use on ${device}. ` +
-                "Disconnect that network, or use a lab with other addresses (docs/lab.md).",
+                "Disconnect that network, or use a lab with other addresses (docs/contributing/lab.md).",
         );
 }
 

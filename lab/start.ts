@@ -29,7 +29,7 @@ const description = `Creates a highly available cluster on this machine. It need
   5. Runs npm run verify: pods must reach each other, a Service, DNS and the API server.
 
 You can run it again at any time: it continues where it stopped.
-To remove the cluster: npm run pulumi -- destroy --run-program, then npm run lab -- down. More: docs/lab.md`;
+To remove the cluster: npm run pulumi -- destroy --run-program, then npm run lab -- down. More: docs/contributing/lab.md`;
 
 const toolchain = [...pulumiPieces, "lab-rootfs", "bundle"];
 const tsx = join(projectFolder, "node_modules", ".bin", "tsx");

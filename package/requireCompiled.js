@@ -6,6 +6,6 @@ if (!existsSync(join(__dirname, "..", "dist", "npm"))) {
     const message =
         `kubeadm-ha is not compiled, because npm did not run its scripts (${join(__dirname, "..")}).\n` +
         "Install an archive, which needs no scripts: 'npm pack --ignore-scripts=false CLONE', then 'npm install ./kubeadm-ha-*.tgz'.\n" +
-        "Or install it from Git again without --ignore-scripts (docs/install.md).";
+        "Or install it from Git again without --ignore-scripts (docs/start.md#from-git).";
     throw Object.assign(new Error(message), { stack: message });
 }

@@ -87,7 +87,7 @@ export function staleTests(
     return new Map(reasons.filter(([, words]) => words.length > 0));
 }
 
-/** All tests with their results as a Markdown table, for docs/tested.md. */
+/** All tests with their results as a Markdown table, for docs/contributing/long-tests.md. */
 export function resultTable(results: LongTest[]): string {
     const rows = Object.entries(scenarios).map(([name, scenario]) => {
         const result = results.find((one) => one.name === name);

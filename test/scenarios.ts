@@ -67,11 +67,11 @@ export function filesOf(name: string): string[] {
     return parts[name] ?? groups[name] ?? [name];
 }
 
-/** What each scenario tests, in the order of the table in docs/tested.md. One without parts is a file in test/cluster. */
+/** What each scenario tests, in the order of the table in docs/contributing/long-tests.md. One without parts is a file in test/cluster. */
 export const scenarios: Record<string, string> = {
     cluster: "Create, grow to five masters, lose the first one, shrink, change a setting, restore a snapshot, destroy",
     lifeCycle:
-        "With an application: update from the last release, change settings and encryption, kill the engine, grow, upgrade and go back, rotate the CAs, restore a snapshot, and pass [94 conformance cases](../test/conformance/subset.ts)",
+        "With an application: update from the last release, change settings and encryption, kill the engine, grow, upgrade and go back, rotate the CAs, restore a snapshot, and pass [94 conformance cases](../../test/conformance/subset.ts)",
     membership:
         "An interrupted `kubeadm init`, hosts of another cluster, drains, a failed join, lost objects, snapshots in S3 and the loss of all hosts, a lost quorum, and masters that are replaced and removed",
     externalEtcd:
@@ -83,11 +83,11 @@ export const scenarios: Record<string, string> = {
     features:
         "Add-ons, secrets, a revoked worker, `verify`, kubelets' serving certificates, `oidc`, a full etcd, moves of etcd's leadership, and `profile: cis`",
     machines:
-        "[Machines in the same program](machines.md): host keys on first use, `ssh -D`, new disks with and without `instance`, and new machines for two masters and two workers under an application",
+        "[Machines in the same program](../own-program.md#machines-in-the-same-program): host keys on first use, `ssh -D`, new disks with and without `instance`, and new machines for two masters and two workers under an application",
     applications:
         "A Deployment that starts slowly and has no disruption budget, in an upgrade, a round of reboots and the replacement of both workers. A network agent that does not return, and a webhook that refuses it",
     threeMachines:
-        "[Three masters serve an application](serve-an-application.md) through Traefik and a virtual IP address: an upgrade, a round of reboots, a worker that joins and leaves, and a power cut on each machine",
+        "[Three masters serve an application](../serve-an-application.md) through Traefik and a virtual IP address: an upgrade, a round of reboots, a worker that joins and leaves, and a power cut on each machine",
     data: "Claims that cannot be bound, `packages.extra`, local volumes on nodes that are lost, installed again or leave, and a rehearsal and two restores from the bucket",
     badDays:
         "Three masters forward SSH: probes, a long session while backends change, a pod on a load balancer's port, a dead nginx on the holder of the address, two `repair` commands at once, and a master that is cut off",
@@ -104,7 +104,7 @@ export const scenarios: Record<string, string> = {
         "A master with hand-made encryption and audit log grows to three, becomes managed, rotates its CAs, gets a new key, and returns from the loss of all masters",
     adoptTutorials:
         "`init --from` for clusters with the endpoints, networks and names of three tutorials, and an upgrade after an edit by hand",
-    pools: "Two [pools](operations/pools.md) with their own `maxPods`, runtimes and taints, a change, a rollback and a copy among the manifests, with the API servers on port 6444",
+    pools: "Two [pools](../nodes.md#pools) with their own `maxPods`, runtimes and taints, a change, a rollback and a copy among the manifests, with the API servers on port 6444",
     updateWithPlugin: "Update a cluster with `runner: plugin` and an application from the last release",
     updateThreeMasters: "The same with `runner: command`, three masters and a paused worker",
     lifeAfterUpdate:
@@ -113,7 +113,7 @@ export const scenarios: Record<string, string> = {
         "A component without optional settings gets encryption and an audit log. Snapshots of a member that is cut off, and after a CA rotation",
     realAddons: "metrics-server, cert-manager and Prometheus, as the docs describe them",
     platform:
-        "A [cloud controller](addons.md#a-cloud-controller) initializes nodes, and workers join, leave and are lost. [Velero](addons.md#back-up-volumes) backs up a namespace with its volume, and restores it in another cluster",
+        "A [cloud controller](../addons.md#a-cloud-controller) initializes nodes, and workers join, leave and are lost. [Velero](../addons.md#back-up-volumes) backs up a namespace with its volume, and restores it in another cluster",
     hosts: "Hosts with different networks, shells and SSH settings, a proxy, and Debian 13. A worker with remains of k3s and an expired certificate joins, and is upgraded and repaired",
     usedHosts:
         "A former keepalived and a former pod network are refused before anything is installed. A master with Debian's containerd configuration runs pods",
@@ -131,14 +131,14 @@ export const scenarios: Record<string, string> = {
     recordedSnapshots:
         "The oldest and the newest recorded snapshot, each with the state of its version, are restored from S3 on new hosts",
     simulatedSteps:
-        "The steps of [the stories](../CONTRIBUTING.md#stories) do the same to Nodes, etcd's members and backends as the real ones",
+        "The steps of [the stories](../../CONTRIBUTING.md#stories) do the same to Nodes, etcd's members and backends as the real ones",
     faults: "Four [faults](faults.md) while the cluster grows and shrinks",
     newestVersion: "Create a cluster with the release candidate of Kubernetes 1.38, and upgrade one from 1.37 to it",
     oldVersions:
         "Adopt a cluster of Kubernetes 1.33, grow it to three masters, and upgrade it to 1.34 (etcd 3.5 to 3.6) and 1.35",
     aptUpgrade: "Upgrade Kubernetes and containerd from apt repositories",
-    rhel: "Create, upgrade and destroy with dnf, firewalld and ufw, on hosts that [look like Rocky Linux](rhel.md)",
-    calico: "[Calico](../CONTRIBUTING.md#calico-and-cilium), built from its source: policies across nodes, growth, leaving and joining again",
+    rhel: "Create, upgrade and destroy with dnf, firewalld and ufw, on hosts that [look like Rocky Linux](../hosts.md#rocky-alma-and-rhel)",
+    calico: "[Calico](../../CONTRIBUTING.md#calico-and-cilium), built from its source: policies across nodes, growth, leaving and joining again",
     cilium: "The same with Cilium, with and without kube-proxy",
     ciliumOperations:
         "kube-proxy changes to `nftables`, bad changes of add-ons are taken back, and Cilium replaces flannel. Without kube-proxy: an upgrade, reboots, a new endpoint and a restore",

@@ -70,7 +70,7 @@ export interface Plan {
     lacksLogin: boolean;
 }
 
-/** Its text is only repeated, never interpreted: it can change with any version (docs/interface.md). */
+/** Its text is only repeated, never interpreted: it can change with any version (docs/own-program.md#public-interface). */
 export interface Message {
     /** Name of the resource that it is about. */
     about?: string;

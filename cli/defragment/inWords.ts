@@ -14,7 +14,7 @@ export function inWords({ members, skipped, uncleared }: Defragmented): string {
     return [
         table(["member", "before", "after", "quota"], rows),
         ...(staysLarge
-            ? ["The data itself nearly fills the quota. Raise it, or delete objects: docs/operations/etcd.md"]
+            ? ["The data itself nearly fills the quota. Raise it, or delete objects: docs/snapshots.md#etcds-size"]
             : []),
         ...skipped.map(
             ({ name, reason }) =>

@@ -45,11 +45,11 @@ export function ciSetUp(
     const advice = [
         present !== undefined && `${file} exists, and stays as it is. To get a new one, delete it first.`,
         needsInclude && !pipeline.includes(path) && `Add this to .gitlab-ci.yml: include: [{ local: ${path} }]`,
-        `In the settings of your repository, create the environment ${name}, ${protection[system]}. Give only that environment ${new Intl.ListFormat("en-GB").format(needed)} (docs/ci.md).`,
+        `In the settings of your repository, create the environment ${name}, ${protection[system]}. Give only that environment ${new Intl.ListFormat("en-GB").format(needed)} (docs/team.md#previews-in-ci).`,
         backend.url.startsWith("file:") &&
             `Warning: the state is in a folder of this machine (${backend.url}). CI needs a backend that it can reach, such as S3 or Pulumi Cloud.`,
         isOutside(source, root) &&
-            `Warning: kubeadm-ha is installed from ${source}, which CI does not have. Install an archive that you commit with the project (docs/install.md).`,
+            `Warning: kubeadm-ha is installed from ${source}, which CI does not have. Install an archive that you commit with the project (docs/start.md#install-the-package).`,
     ];
     return {
         files: new Map(present === undefined ? [[file, text]] : []),

@@ -96,7 +96,7 @@ export class Logins {
         return this.access.connection(name).user as string;
     }
 
-    /** `command`, unless the logins or the size of the cluster need the plugin (docs/runners.md). */
+    /** `command`, unless the logins or the size of the cluster need the plugin (docs/ssh.md#runners). */
     runner(backendUrl?: string): NonNullable<ClusterConfig["runner"]> {
         const ways = [...sshEndpoints(this.plan).keys()].map((name) =>
             hopsOf(this.access.connection(name) as Connection),

@@ -42,7 +42,7 @@ export class Project {
         this.description = file === undefined ? undefined : mappingIn(file);
         if (this.description && this.description.name !== projectName) {
             throw new Error(
-                `${file} is that of the project ${this.description.name}. Use an empty folder, or import the components into that program (docs/components.md).`,
+                `${file} is that of the project ${this.description.name}. Use an empty folder, or import the components into that program (docs/own-program.md).`,
             );
         }
         const ending = file?.replace("Pulumi", "") ?? ".yaml";
@@ -91,7 +91,7 @@ export class Project {
             !JSON.stringify([this.description.plugins, this.description.packages]).includes('"kubeadm-ha"')
         ) {
             throw new Error(
-                `This cluster needs 'runner: plugin' (docs/runners.md). Add these lines to Pulumi.yaml:\n${plugin}`,
+                `This cluster needs 'runner: plugin' (docs/ssh.md#runners). Add these lines to Pulumi.yaml:\n${plugin}`,
             );
         }
         const header =
@@ -153,7 +153,7 @@ function inPackage(file: string): string {
         return createRequire(resolve("index.js")).resolve(`kubeadm-ha/${file}`);
     } catch {
         throw new Error(
-            `kubeadm-ha is not installed in ${resolve()}. Run 'npm install' with its archive there first (docs/install.md).`,
+            `kubeadm-ha is not installed in ${resolve()}. Run 'npm install' with its archive there first (docs/start.md#install-the-package).`,
         );
     }
 }

@@ -85,8 +85,7 @@ export class Survey {
             differencesInWords(differences.filter((one) => one.isLoss === isLoss));
         for (const warning of [
             ...lines(true).map(
-                (line) =>
-                    `${line} is not in the stack file. A run that would lose it is refused (docs/operations/adopting.md)`,
+                (line) => `${line} is not in the stack file. A run that would lose it is refused (docs/adopting.md)`,
             ),
             ...lines(false),
             ...[...hostFiles.keys()].map((path) => `The stack file cannot have ${path}. Copy it to each new master`),
@@ -130,7 +129,7 @@ export class Survey {
         );
         if (this.sudoPassword === undefined) {
             throw new Error(
-                `On ${target.host}, sudo does not work without a password. Run this in a terminal, which asks for it, or set the secret sudoPassword of the stack first (docs/init.md).`,
+                `On ${target.host}, sudo does not work without a password. Run this in a terminal, which asks for it, or set the secret sudoPassword of the stack first (docs/start.md#set-secrets-first).`,
             );
         }
     }

@@ -149,7 +149,7 @@ function refuseLiving(cluster: ClusterInState, answers: Map<string, Outcome>): b
     const all = [...alive, ...ready];
     if (all.length > 0) {
         throw new Error(
-            `The cluster is not lost, because there are answers from ${all.join(", ")}.\nSee docs/recovery.md. Nothing was changed.`,
+            `The cluster is not lost, because there are answers from ${all.join(", ")}.\nSee docs/emergencies.md#a-lost-quorum. Nothing was changed.`,
         );
     }
     return false;

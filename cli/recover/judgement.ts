@@ -62,7 +62,7 @@ function obstacle(own: Member | undefined, from: string, { cluster, masters }: S
     if (own.etcd === "external") {
         return [
             `The etcd of ${cluster} does not run on its masters, so this command cannot recover it.`,
-            "See docs/recovery.md",
+            "See docs/emergencies.md#a-lost-quorum",
         ];
     }
     return undefined;

@@ -29,7 +29,7 @@ export async function recoverState({ agreed, say, stack }: CommandOptions): Prom
     const settings = stack.settings();
     if (!(clusterKey in settings)) {
         throw new Error(
-            `The stack file has no ${clusterKey}, so the hosts are not known. Restore the file. A program of your own needs a backup of its state (docs/lost-state.md). Nothing was changed.`,
+            `The stack file has no ${clusterKey}, so the hosts are not known. Restore the file. A program of your own needs a backup of its state (docs/emergencies.md#a-lost-state). Nothing was changed.`,
         );
     }
     const hosts = hostsOfStack(settings);

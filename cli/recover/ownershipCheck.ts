@@ -74,7 +74,7 @@ export function foundCluster(
     const rotating = members.filter(({ answer }) => answer.ca.length > 1).map(({ name }) => name);
     if (rotating.length > 0) {
         refuse([
-            `A CA rotation is unfinished on ${rotating.join(", ")}, and hosts have the keys of only one of its two PKIs. Import a backup of the state from this rotation (docs/deletion.md).`,
+            `A CA rotation is unfinished on ${rotating.join(", ")}, and hosts have the keys of only one of its two PKIs. Import a backup of the state from this rotation (docs/emergencies.md#import-an-earlier-state).`,
         ]);
     }
     const api = masters.find(({ answer }) => answer.node.length > 0)?.answer;
@@ -186,7 +186,7 @@ function otherEncryption(wanted: ClusterPlan["encryption"], masters: Member[]): 
     return present.includes(configured)
         ? []
         : [
-              `The generations of the encryption keys are ${[...new Set(present)].join(" or ")} on the masters, and ${configured} in the stack file. Set 'encryption' to the cluster's phase (docs/operations/encryption.md).`,
+              `The generations of the encryption keys are ${[...new Set(present)].join(" or ")} on the masters, and ${configured} in the stack file. Set 'encryption' to the cluster's phase (docs/security.md#encryption-at-rest).`,
           ];
 }
 

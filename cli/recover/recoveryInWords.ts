@@ -22,7 +22,9 @@ export function recoveryInWords(survey: Survey, from: string, { begun, gone, wip
           ];
     const caution =
         unreachable.length > 0
-            ? [`${unreachable.join(", ")} must not come back with old data: wipe the disk first (docs/recovery.md).`]
+            ? [
+                  `${unreachable.join(", ")} must not come back with old data: wipe the disk first (docs/emergencies.md#a-lost-quorum).`,
+              ]
             : [];
     return [
         `Recovery of cluster ${survey.cluster} from ${from} alone:`,

@@ -80,7 +80,7 @@ function refuseOtherQuorum({ masters, etcdHosts }: ClusterInState, unreachable: 
         const instead =
             etcdHosts === masters
                 ? `first run '${commandLine("recover", "--from HOST")}'`
-                : "switch the other hosts of etcd off, too, and see 'All masters are lost' in docs/operations/snapshots.md";
+                : "switch the other hosts of etcd off, too, and see 'All masters are lost' in docs/emergencies.md";
         throw new Error(
             `${members.join(", ")} cannot be reached. They are enough for a quorum, and could continue with the old data.\nSwitch them on. If they are lost, ${instead}.\nNothing was changed.`,
         );
@@ -107,7 +107,9 @@ export function restoreInWords({ snapshot, member, master, others, unreachable }
             : []),
         ...(names ? [`Also lost, after retainDataDays: the snapshots on ${names}.`] : []),
         ...(unreachable.length > 0
-            ? [`${unreachable.join(", ")} must not come back with old data: wipe the disk first (docs/recovery.md).`]
+            ? [
+                  `${unreachable.join(", ")} must not come back with old data: wipe the disk first (docs/emergencies.md#a-lost-quorum).`,
+              ]
             : []),
         "",
     ].join("\n");

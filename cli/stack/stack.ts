@@ -126,7 +126,7 @@ export class Stack {
         if (chosen.length === 0) {
             throw new Error(
                 all.length === 0
-                    ? `The stack ${this.name} has no cluster. Run 'pulumi up' first, or name another stack with --stack. If its state was lost, see docs/lost-state.md.`
+                    ? `The stack ${this.name} has no cluster. Run 'pulumi up' first, or name another stack with --stack. If its state was lost, see docs/emergencies.md#a-lost-state.`
                     : `The stack ${this.name} has no cluster ${this.cluster}. Its clusters: ${namesOf(all)}`,
             );
         }

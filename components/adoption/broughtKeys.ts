@@ -21,7 +21,7 @@ export function broughtKeys(plan: ClusterPlan, stored?: BroughtKeys, isDecrypted
     if (!encryption) {
         if (plan.adoption && former?.areInUse && !("identity" in former.providers[0]) && !hasOwnEncryption(plan)) {
             throw new pulumi.RunError(
-                "The cluster's data is encrypted, but the stack has neither the argument encryption-provider-config nor the setting encryption. API servers could not read it. Put back what you have removed, or see docs/operations/adopting.md, Replace a hand-made encryption key.",
+                "The cluster's data is encrypted, but the stack has neither the argument encryption-provider-config nor the setting encryption. API servers could not read it. Put back what you have removed, or see docs/adopting.md, Replace a hand-made encryption key.",
             );
         }
         const configured = configuredKeys(plan);

@@ -26,7 +26,7 @@ interface Surroundings {
     platform?: NodeJS.Platform;
 }
 
-/** What differs between the two runners (docs/runners.md). */
+/** What differs between the two runners (docs/ssh.md#runners). */
 export interface Runner {
     name: RunnerName;
     warnings: string[];
@@ -46,7 +46,7 @@ export function chooseRunner(plan: ClusterPlan, steps: StepInState[]): Runner {
     // The steps of our plugin lack the inputs that a Command needs.
     if (former === "plugin" && name === "command") {
         throw new pulumi.RunError(
-            "This cluster's steps run with the plugin kubeadm-ha, and cannot change to 'runner: command'. No host was changed. Set 'runner: plugin', and name the plugin in Pulumi.yaml (docs/runners.md).",
+            "This cluster's steps run with the plugin kubeadm-ha, and cannot change to 'runner: command'. No host was changed. Set 'runner: plugin', and name the plugin in Pulumi.yaml (docs/ssh.md#runners).",
         );
     }
     return name === "plugin" ? withPlugin() : withCommands(plan);
@@ -98,7 +98,7 @@ export function commandRunnerWarnings(
             `A run that changes all hosts leaves about ${connections} connections to the SSH agent open, because remote.Command closes none. The agent may then stop answering, so that the run hangs. Set 'runner: plugin', or log in with a key file and without an agent: 'SSH_AUTH_SOCK= pulumi up'`,
         );
     }
-    return warnings.map((words) => `${words} (docs/runners.md)`);
+    return warnings.map((words) => `${words} (docs/ssh.md#runners)`);
 }
 
 /** A Command connects to the agent for the host and for its bastion, even if it has a key. */

@@ -21,7 +21,7 @@ export function logOf(container: string): string {
     return `'crictl logs --tail 20 $(crictl ps --all --name ${container} --latest --quiet)' on this host says why`;
 }
 
-const joinAnew = "switch it off, and replace it with 'lost: true' (docs/operations/scaling.md)";
+const joinAnew = "switch it off, and replace it with 'lost: true' (docs/nodes.md#replace-a-dead-host)";
 
 /** What to do about those findings of `status` that have more than one cause. */
 export const adviceOn = {
@@ -117,7 +117,8 @@ export const adviceOn = {
         }
         return healthyMembers(status).length > 0
             ? "follow the other advice for this host first"
-            : (repairFirst(host, status) ?? `${logOf("etcd")}; if its data is damaged, follow docs/recovery.md`);
+            : (repairFirst(host, status) ??
+                  `${logOf("etcd")}; if its data is damaged, follow docs/emergencies.md#a-lost-quorum`);
     },
 };
 
@@ -148,7 +149,7 @@ export function adviceForSilentHost(
         return "SSH accepts the login: correct this error on the host, then run this again";
     }
     if (failedAt === "host-key") {
-        return "if it was reinstalled, follow 'Replace a host' in docs/operations/scaling.md; else correct its 'host' or its 'hostKey'";
+        return "if it was reinstalled, follow 'Replace a host' in docs/nodes.md; else correct its 'host' or its 'hostKey'";
     }
     if (failedAt !== "connection") {
         return `correct the user, the key or the password for sudo under 'ssh'; 'journalctl -u ssh -u sshd' on ${failedAt === "bastion" ? "the bastion" : name} says why it refuses`;

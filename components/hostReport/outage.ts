@@ -28,12 +28,12 @@ export function quorumRecovery(status: ClusterStatus): string {
     const left = memberHosts(status).filter(({ role, etcd }) => role === "master" && etcd);
     const from = left.find(({ etcd }) => etcd?.answers) ?? left.at(0);
     return from
-        ? `follow docs/recovery.md, with '${commandLine("recover", `--stack ${status.stack} --from ${from.name}`)}'`
-        : "follow 'Most members are lost' in docs/operations/external-etcd.md";
+        ? `follow docs/emergencies.md#a-lost-quorum, with '${commandLine("recover", `--stack ${status.stack} --from ${from.name}`)}'`
+        : "follow 'Most members are lost' in docs/emergencies.md";
 }
 
 export function mastersRecovery({ stack }: ClusterStatus): string {
-    return `follow 'All masters are lost' in docs/operations/snapshots.md, with '${commandLine("recover", `--stack ${stack} --all-lost`)}'`;
+    return `follow 'All masters are lost' in docs/emergencies.md, with '${commandLine("recover", `--stack ${stack} --all-lost`)}'`;
 }
 
 /** None if the user runs etcd: then no master reports a member. */

@@ -20,7 +20,7 @@ import { kubeletCertificateProblems, restartingUnits, stoppedUnits } from "./uni
 
 /** Days before the expiry of a certificate. Pulumi renews the masters' certificates earlier, if `pulumi up` runs. */
 const notice = { certificates: 30, cas: 180 };
-const makeRoom = `run '${commandLine("defragment")}', or raise quota-backend-bytes: docs/operations/etcd.md`;
+const makeRoom = `run '${commandLine("defragment")}', or raise quota-backend-bytes: docs/snapshots.md#etcds-size`;
 const day = 86_400_000;
 
 /** Finds what a person should know, by host name; "" for the whole cluster. */
@@ -96,7 +96,7 @@ function clusterProblems(status: ClusterStatus, now: number): Finding[] {
             : []),
         ...networkProblems(status, undefined),
         ...(status.claims ?? []).map(({ claim: _, ...finding }) => finding),
-        ...expiry("a CA certificate", casEnd, notice.cas, now, "replace the CAs: docs/operations/ca-rotation.md"),
+        ...expiry("a CA certificate", casEnd, notice.cas, now, "replace the CAs: docs/security.md#rotate-the-cas"),
         ...(status.membersUnread
             ? [
                   yellow(
@@ -299,7 +299,7 @@ function memberProblems(host: HostStatus, { answers, hasLeader }: EtcdStatus, st
     const advice =
         healthyMembers(status).length > 0
             ? "allow TCP to port 2380 between this host and the other members"
-            : "start the other members; if they are lost, see docs/recovery.md";
+            : "start the other members; if they are lost, see docs/emergencies.md#a-lost-quorum";
     return hasLeader ? [] : [red("its etcd member has no leader", advice)];
 }
 

@@ -81,7 +81,7 @@ function checkCommand(facts: MachineFacts): string {
     const advice =
         role === "worker"
             ? `To let it join again, ${rejoin}`
-            : `If the cluster still answers, ${rejoin} Otherwise, follow docs/recovery.md.`;
+            : `If the cluster still answers, ${rejoin} Otherwise, follow docs/emergencies.md#a-lost-quorum.`;
     const message = `${name} has lost its ${role === "etcd" ? "etcd member" : "node"}: its machine has a new disk. ${advice}`;
     return `sh -c 'cat >/dev/null; [ -e /var/lib/kubeadm-ha/joined ] || { echo "${message}" >&2; exit 1; }' ${nextRecord(facts).changes}`;
 }

@@ -50,7 +50,7 @@ function refuseEarlyDelete({ cluster, host, resources, joined }: MachineGuardArg
     const message = [
         `This run would delete the machine of ${host}, which has data of the cluster. The machine is kept, so revert the change.`,
         "To replace it, give the host and its machine a new name. If the host is dead, first set lost: true on it, in a run that changes no machine.",
-        "See docs/machines.md",
+        "See docs/own-program.md#guard-the-disks",
     ].join(" ");
     new local.Command(
         resourceName(cluster, host, "machine-guard"),

@@ -16,7 +16,7 @@ if [ -n "$occasion" ] && [ "$occasion" != "${PULUMI_COMMAND_STDOUT:-}" ]; then
     if [ -n "${MAINTENANCE_GENERATION:-}" ]; then
       echo "$words (status $status), so no other host is patched. Repair the cause and run 'pulumi up' again" >&2
     else
-      echo "$words (status $status), so no other node is upgraded. Repair the cause and run 'pulumi up' again; to go back, see docs/recovery.md, If an upgrade stops" >&2
+      echo "$words (status $status), so no other node is upgraded. Repair the cause and run 'pulumi up' again; to go back, see docs/upgrades.md, If an upgrade stops" >&2
     fi
     exit 1
   }

@@ -32,7 +32,7 @@ export function certificateWarnings(
 /** Warns about CAs, and about the client certificate for a user-provided etcd. No `pulumi up` renews them. */
 export function lastingCertificateWarnings(ends: Ends, warnBeforeDays: number, now = Date.now()): string[] {
     return endingSoon(ends, warnBeforeDays, now).map(
-        ({ name, words }) => `${name} ${words}, and is not renewed automatically: see docs/operations/certificates.md`,
+        ({ name, words }) => `${name} ${words}, and is not renewed automatically: see docs/security.md#certificates`,
     );
 }
 

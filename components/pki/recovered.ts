@@ -114,4 +114,4 @@ export class RecoveredKeys {
 
 /** What to do about the CA of an external etcd, whose key was on no host. */
 export const lostEtcdKey =
-    "The key of etcd's CA was lost with the former state, so etcd gets no new member and no new certificate. Rotate the CAs to get a new key (docs/operations/ca-rotation.md)";
+    "The key of etcd's CA was lost with the former state, so etcd gets no new member and no new certificate. Rotate the CAs to get a new key (docs/security.md#rotate-the-cas)";

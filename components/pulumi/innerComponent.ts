@@ -15,7 +15,7 @@ export function requireCluster(component: keyof typeof innerComponents, plan: Cl
     if (!plan?.unusedMasters) {
         const [argument, property] = innerComponents[component];
         throw new pulumi.RunError(
-            `${component} cannot be constructed on its own: KubeadmCluster creates it, with the cluster's keys and in the right order. List the hosts in '${argument}' of new KubeadmCluster(name, args), and find the component in cluster.${property} (docs/components.md).`,
+            `${component} cannot be constructed on its own: KubeadmCluster creates it, with the cluster's keys and in the right order. List the hosts in '${argument}' of new KubeadmCluster(name, args), and find the component in cluster.${property} (docs/own-program.md).`,
         );
     }
 }

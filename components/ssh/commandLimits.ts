@@ -7,13 +7,13 @@ export class CommandLimits {
 
     /** The login cannot work. @param what completes the sentence "PATH …" */
     prevents(kind: string, path: string, what: string): void {
-        const words = `${what}. That needs 'runner: plugin' (docs/runners.md)`;
+        const words = `${what}. That needs 'runner: plugin' (docs/ssh.md#runners)`;
         this.certain.set(kind, this.certain.get(kind) ?? { path, words });
     }
 
     /** The login works only if the host also accepts what a Command offers. */
     endangers(kind: string, path: string, what: string): void {
-        const words = `${what}. If the login is refused, set 'runner: plugin' (docs/runners.md)`;
+        const words = `${what}. If the login is refused, set 'runner: plugin' (docs/ssh.md#runners)`;
         this.possible.set(kind, this.possible.get(kind) ?? { path, words });
     }
 

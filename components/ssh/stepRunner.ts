@@ -24,7 +24,7 @@ export interface StepArgs extends HostStepArgs {
 /** Returns the outputs that a resource of the cluster had after the last run, also under a former name of the cluster. */
 export type LastOutputsOf = (urn: string) => Record<string, unknown> | undefined;
 
-/** Registers the resource of a step (docs/runners.md). */
+/** Registers the resource of a step (docs/ssh.md#runners). */
 export type StepRunner = (name: string, args: StepArgs, opts: pulumi.CustomResourceOptions) => HostStep;
 
 export const pluginRunner: StepRunner = (name, { attempt, first, createFollowsState, ...args }, opts) =>

@@ -39,7 +39,7 @@ const kubeletsSignTheirOwn = ({ pki, kubeadm }: CompleteClusterConfig) =>
 
 /**
  * The defaults of `profile: cis`. Source: CIS Kubernetes Benchmark 1.12. Left out are controls that a cluster would not
- * survive (docs/hardening.md).
+ * survive (docs/security.md#hardening).
  */
 export const cisProfile: ProfileSetting[] = [
     {

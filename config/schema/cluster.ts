@@ -82,7 +82,7 @@ export const clusterConfig = z.strictObject({
         .meta({ examples: ["m2"] })
         .optional()
         .describe(
-            "Master that runs `kubeadm init`. Default: the first of `masters` when the stack is created. Set it only to replace that host before the cluster exists, or if an error tells you to (docs/once.md).",
+            "Master that runs `kubeadm init`. Default: the first of `masters` when the stack is created. Set it only to replace that host before the cluster exists, or if an error tells you to (docs/emergencies.md#the-first-master-fails).",
         ),
     workers: z
         .array(node)
@@ -93,7 +93,7 @@ export const clusterConfig = z.strictObject({
         .record(oneWord, pool)
         .optional()
         .describe(
-            "Settings for groups of workers, by name: `labels`, `taints`, `paused`, `ssh`, `kubeletConfiguration`, `kubeletExtraArgs` and `containerd` (docs/operations/pools.md).",
+            "Settings for groups of workers, by name: `labels`, `taints`, `paused`, `ssh`, `kubeletConfiguration`, `kubeletExtraArgs` and `containerd` (docs/nodes.md#pools).",
         )
         .meta({ examples: [{ gpu: { labels: { "example.com/gpu": "a100" } } }] }),
     etcd: etcd.prefault({ topology: "stacked" }).describe("etcd, which stores the state of the cluster."),

@@ -15,6 +15,6 @@ export const containerd = z.looseObject({
         .optional()
         .meta({ examples: [{ "registry.example.com:5000": { file: "./registry-ca.crt" } }] })
         .describe(
-            "CAs of registries, by the host and port in the names of their images: PEM, or `{ file: PATH }` (docs/registries.md). Not a setting of config.toml.",
+            "CAs of registries, by the host and port in the names of their images: PEM, or `{ file: PATH }` (docs/hosts.md#private-registries). Not a setting of config.toml.",
         ),
 });

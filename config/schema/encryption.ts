@@ -24,7 +24,7 @@ export const encryption = z.strictObject({
         .enum(["read", "write", "decrypt"])
         .optional()
         .describe(
-            "Phase of a key rotation: `read`, then `write`. `decrypt` prepares for `encryption: false` (docs/operations/encryption.md).",
+            "Phase of a key rotation: `read`, then `write`. `decrypt` prepares for `encryption: false` (docs/security.md#encryption-at-rest).",
         ),
 });
 

@@ -33,7 +33,7 @@ export const etcd = z.discriminatedUnion("topology", [
             .meta({ examples: ["e2"] })
             .optional()
             .describe(
-                "Host of the first member. Default: the first of `hosts` when the stack is created. Set it only in the cases of `initMaster` (docs/once.md).",
+                "Host of the first member. Default: the first of `hosts` when the stack is created. Set it only in the cases of `initMaster` (docs/emergencies.md#the-first-master-fails).",
             ),
         version: imageTag
             .optional()

@@ -81,7 +81,7 @@ export const hostFields = {
         .optional()
         .meta({ examples: ["4711/debian-13"] })
         .describe(
-            "Text that changes when the host gets a new disk, such as its machine's id and image. If it changes, a load balancer, or a worker in allowLossOf, is set up again. For other hosts, the preview refuses the change (docs/machines.md).",
+            "Text that changes when the host gets a new disk, such as its machine's id and image. If it changes, a load balancer, or a worker in allowLossOf, is set up again. For other hosts, the preview refuses the change (docs/own-program.md#guard-the-disks).",
         ),
     ssh: sshOfHost
         .optional()

@@ -13,7 +13,7 @@ export const pki = z.strictObject({
         .enum(["trust", "sign"])
         .optional()
         .describe(
-            "Phase of a rotation: with `trust`, the cluster trusts the next generation too, and with `sign`, it uses it (docs/operations/ca-rotation.md).",
+            "Phase of a rotation: with `trust`, the cluster trusts the next generation too, and with `sign`, it uses it (docs/security.md#rotate-the-cas).",
         ),
     administrator: z
         .int()

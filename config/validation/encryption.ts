@@ -31,7 +31,7 @@ export function encryptionMistakes(config: CompleteClusterConfig): Mistake[] {
     if (hasOwnEncryption(config, "inline")) {
         mistakes.push({
             path,
-            words: `conflicts with ${argument} under cluster.kubeadm; ${wasAdopted(config) ? "see docs/operations/adopting.md, Replace a hand-made encryption key" : "remove one of the two"}`,
+            words: `conflicts with ${argument} under cluster.kubeadm; ${wasAdopted(config) ? "see docs/adopting.md, Replace a hand-made encryption key" : "remove one of the two"}`,
             comparedWith: ["cluster.kubeadm"],
         });
     }

@@ -37,7 +37,7 @@ export function oidcWarnings(config: CompleteClusterConfig): string[] {
         [...claimWarnings(one), ...routeWarnings(one, config)].map((words) => `${root}[${index}].${words}`),
     );
     const proxiesAll =
-        "cluster.kubeadm.clusterConfiguration.apiServer.extraEnvs has HTTPS_PROXY without NO_PROXY, so the API servers also send requests for kubelets and webhooks to the proxy. Add NO_PROXY (docs/oidc.md)";
+        "cluster.kubeadm.clusterConfiguration.apiServer.extraEnvs has HTTPS_PROXY without NO_PROXY, so the API servers also send requests for kubelets and webhooks to the proxy. Add NO_PROXY (docs/team.md#log-in-with-openid-connect)";
     const lacksExceptions = oidc.length > 0 && hasVariable(config, "HTTPS_PROXY") && !hasVariable(config, "NO_PROXY");
     return lacksExceptions ? [...ofIssuers, proxiesAll] : ofIssuers;
 }
@@ -73,7 +73,7 @@ function routeWarnings({ issuer }: OidcIssuerConfig, config: CompleteClusterConf
         !hasVariable(config, "HTTPS_PROXY") &&
         !proxy.noProxy.some((entry) => covers(entry, hostname))
         ? [
-              `issuer: the API servers do not use cluster.proxy. If they reach ${issuer} directly, add its host to proxy.noProxy; otherwise give them the proxy (docs/oidc.md)`,
+              `issuer: the API servers do not use cluster.proxy. If they reach ${issuer} directly, add its host to proxy.noProxy; otherwise give them the proxy (docs/team.md#log-in-with-openid-connect)`,
           ]
         : [];
 }

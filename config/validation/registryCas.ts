@@ -21,7 +21,7 @@ export function registryCaMistakes({ containerd, pools = {} }: CompleteClusterCo
         ...cas.flatMap(([registry, given]) => caMistakes(given, sayPath(root, [registry]))),
         ...withMirrors.map((path) => ({
             path: sayPath("cluster", path),
-            words: `makes containerd ignore the CAs of ${root}; replace it by hosts.toml files, or add the CAs to the hosts' own CAs instead (docs/registries.md)`,
+            words: `makes containerd ignore the CAs of ${root}; replace it by hosts.toml files, or add the CAs to the hosts' own CAs instead (docs/hosts.md#private-registries)`,
         })),
     ];
 }

@@ -33,7 +33,7 @@ export function guessMeant(schema: JsonSchema, input: unknown, path: SettingPath
         (one, other) => inCommon(at, other) - inCommon(at, one) || one.length - other.length,
     );
     const isWider = ["pools", "workers"].includes(String(at[0])) && elsewhere?.[0] === "kubeadm";
-    const scope = isWider ? " for all nodes, or see docs/operations/pools.md for some workers" : "";
+    const scope = isWider ? " for all nodes, or see docs/nodes.md#pools for some workers" : "";
     return elsewhere
         ? { words: `is not a setting here; use ${sayPath(root, elsewhere).replaceAll('["[]"]', "[]")}${scope}` }
         : { words: `is not a known setting; valid settings: ${here.join(", ")}` };

@@ -1,4 +1,4 @@
-// A highly available cluster. docs/components.md says how to create the SDK that this program imports.
+// A highly available cluster. docs/own-program.md says how to create the SDK that this program imports.
 package main
 
 import (

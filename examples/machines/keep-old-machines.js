@@ -1,5 +1,5 @@
 // Usage: pulumi stack export | node keep-old-machines.js >state.json
-// Takes back the replacements that a refused run has begun (docs/machines.md). Pulumi has marked each old resource for deletion, and
+// Takes back the replacements that a refused run has begun (docs/own-program.md#guard-the-disks). Pulumi has marked each old resource for deletion, and
 // keeps it after its successors in the state. This makes the oldest one current again, and marks the newest one instead.
 // Source: Pulumi 3.279, pkg/resource/deploy/snapshot.go, VerifyIntegrity
 const { readFileSync } = require("node:fs");

@@ -1,5 +1,5 @@
 // Usage: node unpin-stdin.js PLAN
-// Lets a saved plan accept any secret as the stdin of a cluster's commands (docs/ci.md). The plugin command 1.2.1 plans an
+// Lets a saved plan accept any secret as the stdin of a cluster's commands (docs/team.md#previews-in-ci). The plugin command 1.2.1 plans an
 // unknown secret as an empty one. Source: secretsWalker in infer/apply_secrets.go of pulumi-go-provider 1.3.0
 const { readFileSync, writeFileSync } = require("node:fs");
 const { specialSecretSig, specialSigKey, unknownValue } = require("@pulumi/pulumi/runtime/rpc");

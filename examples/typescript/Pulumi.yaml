@@ -5,4 +5,4 @@ runtime:
   options:
     typescript: true
 template:
-  description: A highly available cluster, in TypeScript. Needs the archive of kubeadm-ha in this folder (docs/components.md)
+  description: A highly available cluster, in TypeScript. Needs the archive of kubeadm-ha in this folder (docs/own-program.md)

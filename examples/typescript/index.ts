@@ -1,4 +1,4 @@
-// A highly available cluster. docs/components.md says how to install the npm package kubeadm-ha.
+// A highly available cluster. docs/own-program.md says how to install the npm package kubeadm-ha.
 import { KubeadmCluster } from "kubeadm-ha";
 
 export = async () => {

@@ -1,4 +1,4 @@
-# A highly available cluster in Pulumi YAML. It needs the plugin kubeadm-ha (docs/components.md).
+# A highly available cluster in Pulumi YAML. It needs the plugin kubeadm-ha (docs/own-program.md).
 name: yaml-cluster
 runtime: yaml
 resources:

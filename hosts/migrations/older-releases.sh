@@ -13,7 +13,7 @@ protect_scripts() {
   # shellcheck disable=SC2094 # the folder is only locked
   if { flock 8 && { [ -d "$note" ] || chattr -R -i "$1"; } && mkdir -p "$note" && chattr -R +ai "$1"; } 8<"$1" 2>/dev/null; then return; fi
   [[ $STEP_NAME != @(prepare|install-load-balancer) ]] \
-    || say "warning: 'chattr +ai' does not work here, so older versions of kubeadm-ha can replace this host's scripts, or wipe it; install e2fsprogs (docs/updating.md)"
+    || say "warning: 'chattr +ai' does not work here, so older versions of kubeadm-ha can replace this host's scripts, or wipe it; install e2fsprogs (docs/upgrades.md#update-kubeadm-ha)"
 }
 
 # unprotect_scripts FOLDER

@@ -33,7 +33,7 @@ ask_node() {
 
 is_ready_node() { [[ $(ask_node "$@") == *"\"cells\":[\"$1\",\"Ready"* ]]; }
 
-# After a recovery (docs/recovery.md), the load balancer may still forward to masters that are no longer in the cluster.
+# After a recovery (docs/emergencies.md#a-lost-quorum), the load balancer may still forward to masters that are no longer in the cluster.
 gone_already() { [[ $(ask_node "$1") == *'"reason":"NotFound"'* ]]; }
 
 # host_runs SSH-SERVER API-SERVER: a firewall may keep this host from the SSH port.

@@ -165,7 +165,7 @@ if [ -n "$pod_files" ] && lacks_etcd_data; then restore_stopped_pods; fi
 is_rebuilt=no
 if lacks_etcd_data; then
   [ -n "$ETCD_SOURCES" ] || die "its etcd member has no data, so kubelet is not started" \
-    "run $(repair_command "$NODE_NAME"), which rebuilds the member if the others have a quorum; else follow docs/recovery.md"
+    "run $(repair_command "$NODE_NAME"), which rebuilds the member if the others have a quorum; else follow docs/emergencies.md#a-lost-quorum"
   rebuild_member "$ETCD_SOURCES" "$ETCD_DAMAGED"
   is_rebuilt=yes
 fi

@@ -115,7 +115,7 @@ describe("the README's way @long", function () {
 
     it("changes to a Git URL with npm 12, and gets a workflow that compiles the package", () => {
         project.useNpm("12.2.3");
-        project.run(commands("docs/install.md", "From Git").replace(/git\+https\S+/, clone.url));
+        project.run(commands("docs/start.md", "From Git").replace(/git\+https\S+/, clone.url));
         project.run("rm -r .github kubeadm-ha-*.tgz && npx kubeadm-ha init --ci github");
         assert.match(project.runWorkflow("github"), /No host joins or leaves/);
     });

@@ -81,6 +81,6 @@ describePart("machines that come and go", { hosts: ["m1", "m2", "w1", "w2"], cre
         cluster.upWithHosts({ w4: {} });
         await cluster.hasItsHosts();
         changeMachines({ lb: "c", m3: "b", m4: "b" });
-        cluster.upFails({}, /m[34] has lost its node.*docs\/recovery.md/);
+        cluster.upFails({}, /m[34] has lost its node.*docs\/emergencies.md#a-lost-quorum/);
     });
 });

@@ -70,7 +70,7 @@ describe("mistakes in Pulumi commands on a cluster that 05c9130 has created @lon
             );
         }
         cluster.stack.import(state);
-        const docs = readFileSync(join(projectFolder, "docs/deletion.md"), "utf8");
+        const docs = readFileSync(join(projectFolder, "docs/emergencies.md"), "utf8");
         const options = /^ +pulumi up (--replace .*)$/m.exec(docs)[1].replaceAll("'", "").split(" ");
         cluster.stack.upOrThrow(...options);
         await assertUnharmed();

@@ -96,7 +96,7 @@ describePart("logins with OpenID Connect", { hosts: ["m1"], settings: () => ({ p
 
     function upWithIssuers(changes: Partial<OidcIssuer["settings"]>, profile?: "cis"): void {
         const { kubeadm } = cluster.config(["m1"], []);
-        // As in docs/oidc.md.
+        // As in docs/team.md#log-in-with-openid-connect.
         const extraEnvs = [
             { name: "HTTPS_PROXY", value: behindProxy.proxy },
             { name: "NO_PROXY", value: "0.0.0.0/0,::/0,.svc,.cluster.local" },

@@ -23,7 +23,7 @@ spec: { secretName: shop, commonName: shop.example.com, issuerRef: { name: own }
 `;
 
 describePart("real add-ons", { hosts: ["m1", "w1"] }, () => {
-    const monitoring = (language) => codeBelow("docs/operations/monitoring.md", "Monitor the control plane", language);
+    const monitoring = (language) => codeBelow("docs/status.md", "Monitor the control plane", language);
     const example = (heading) => parse(codeBelow("docs/addons.md", heading, "yaml")[0]);
     const built = (...path) => join(pieceFolder("addons"), ...path);
     const local = (addon) => ({

@@ -15,7 +15,7 @@ const newest = formatsWith("snapshots")
     .at(-1);
 
 for (const format of ["05c9130", newest]) {
-    // Follows "etcd is lost" in docs/operations/snapshots.md.
+    // Follows "etcd is lost" in docs/emergencies.md.
     describe(`a cluster of ${format} of which only the state and an uploaded snapshot are left @long`, function () {
         this.timeout(900_000);
         this.bail(true);

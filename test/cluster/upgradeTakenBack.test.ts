@@ -29,7 +29,7 @@ describePart("upgrades that stop and are taken back", needs, () => {
                 { ...atVersion(to), kubeadm: { ...cluster.settings.kubeadm, patches } },
                 /m1: step maintain failed: the control plane does not become healthy with Kubernetes 1\.37\.2 \(look at: .*kube-apiserver.*\); the previous manifests are restored/,
                 /kube-apiserver: Error: invalid argument "many"/,
-                /what to do: .*docs\/recovery\.md, If an upgrade stops/,
+                /what to do: .*docs\/upgrades\.md, If an upgrade stops/,
             ),
         );
         assert.deepEqual(cluster.nodesWith(to), ["m1"]);

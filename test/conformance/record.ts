@@ -39,7 +39,7 @@ export function recordedRun(): ConformanceRun | undefined {
     return existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : undefined;
 }
 
-/** The result in Markdown, for docs/conformance.md. */
+/** The result in Markdown, for docs/contributing/conformance.md. */
 export function resultInWords(run: ConformanceRun | undefined): string {
     if (!run) {
         return "No complete run is recorded.";

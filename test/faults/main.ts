@@ -30,12 +30,16 @@ Results are kept in test/faults/results.jsonl; the next run goes on where this o
     .option("--stale", "points as recorded with earlier scripts will do")
     .option("--again", "also cells that have been ok before")
     .option("--list", "tells the cells, and runs none (operations are recorded where they have not been)")
-    .addOption(new Option("--report", "writes the results so far to docs/faults.md, and runs none").conflicts("list"));
+    .addOption(
+        new Option("--report", "writes the results so far to docs/contributing/faults.md, and runs none").conflicts(
+            "list",
+        ),
+    );
 
 async function main(): Promise<number> {
     const options = program.parse().opts();
     if (options.report) {
-        writeFileSync(join(projectFolder, "docs", "faults.md"), pageOf(report().results()));
+        writeFileSync(join(projectFolder, "docs", "contributing", "faults.md"), pageOf(report().results()));
         return 0;
     }
     const end = Date.now() + Number(options.minutes) * 60_000;

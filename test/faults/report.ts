@@ -75,7 +75,7 @@ export function report(): Report {
     return new Report(join(__dirname, "results.jsonl"));
 }
 
-/** Renders docs/faults.md. */
+/** Renders docs/contributing/faults.md. */
 export function pageOf(results: Result[]): string {
     const measured = results.filter(({ outcome }) => outcome !== "not reached");
     const count = (outcome: string) => measured.filter((result) => result.outcome === outcome).length;
@@ -99,7 +99,7 @@ To find the points, its first run builds the previous Kubernetes version and run
 ## Results
 
 The results are a sample of many thousands of combinations of fault and point, drawn with \`--seed NUMBER --cells NUMBER\`.
-The table counts only the version that was tested last, which [results.jsonl](../test/faults/results.jsonl) names. **It says nothing about later changes of the steps.**
+The table counts only the version that was tested last, which [results.jsonl](../../test/faults/results.jsonl) names. **It says nothing about later changes of the steps.**
 
 ${count("ok")} faults were repaired, ${count("wrong")} were not.
 

@@ -90,7 +90,7 @@ describe("machines in the same program", function () {
         changeMachines({}, { withInstance: true, replacement: undefined });
         assert.equal(up().ran, "");
         const connections = cluster.hosts.connections();
-        assert.doesNotMatch(up().output, /docs\/machines|updated/);
+        assert.doesNotMatch(up().output, /docs\/own-program|updated/);
         assert.equal(cluster.hosts.connections(), connections);
     });
 

@@ -126,7 +126,7 @@ export function runsBefore(edit: string): { edits: string[] }[] {
 
 export const takeBack = "takes that back";
 
-/** docs/operations/maintenance.md says that `maintenance` must stay for the run that abandons a round. */
+/** docs/upgrades.md#patches-and-reboots says that `maintenance` must stay for the run that abandons a round. */
 export function takenBack(file: StackFile, former: StackFile): StackFile {
     const abandoned = file.maintenance && { maintenance: { ...file.maintenance, generation: 0 } };
     return { ...abandoned, ...structuredClone(former) };

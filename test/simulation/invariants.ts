@@ -49,7 +49,7 @@ export class RunCheck {
     /** @param isUsersDoing then what is broken now is no fault, until it has worked again */
     atEachMoment(objects: Objects, { isUsersDoing = false } = {}) {
         const { cluster, file } = this;
-        // Runs with --target do not wait for workloads (docs/operations/applications.md).
+        // Runs with --target do not wait for workloads (docs/nodes.md#applications-during-a-rollout).
         const mayGoDown = this.flags.includes("--target") || this.replicas === 1 || Boolean(file.allowLossOf);
         for (const name of [...this.takenOut].filter((one) => isReady(nodeIn(objects, one)))) {
             this.takenOut.delete(name);

@@ -56,7 +56,7 @@ export const troubledHost = ({ at }: Run) => at.split(":")[0];
 /** The options of a run's `pulumi up`, with those of its trouble. */
 export function optionsOf(run: Run): string[] {
     const replaced: string[] = replacements[run.trouble] ?? [];
-    // With that option, Pulumi 3.280 hangs if the delete before a replacement fails, as that of a machine's guard does (docs/deletion.md).
+    // With that option, Pulumi 3.280 hangs if the delete before a replacement fails, as that of a machine's guard does (docs/contributing/architecture.md).
     const flags = run.flags?.filter((flag) => !(replaced.includes("**") && flag === "--continue-on-error")) ?? [];
     return [...flags, ...replaced.flatMap((end) => ["--replace", `**::prod-${troubledHost(run)}-${end}`])];
 }

@@ -1,4 +1,4 @@
-// The rows of "Emergencies" in docs/operations/README.md that no cluster test follows.
+// The rows of "Emergencies" in docs/emergencies.md that no cluster test follows.
 import { strict as assert } from "node:assert";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -21,7 +21,7 @@ describe("an emergency", () => {
     });
 
     it("with a full disk leaves a working master without what the docs delete", async () => {
-        const docs = readFileSync(join(projectFolder, "docs/operations/README.md"), "utf8");
+        const docs = readFileSync(join(projectFolder, "docs/emergencies.md"), "utf8");
         const folders = /^\| A master's disk is full .*/m
             .exec(docs)[0]
             .match(/(?<=`)\/var\/[^`]+/g)

@@ -46,7 +46,7 @@ function sectionOf(command: Command, shared: Map<string, string[]>): string {
     return [
         `## ${command.name()}`,
         ...(command.registeredArguments.length > 0 ? [`\`npx kubeadm-ha ${command.name()} ${command.usage()}\``] : []),
-        command.description().replaceAll(/docs\/([\w/-]+\.md)/g, "[$1]($1)"),
+        command.description().replaceAll(/docs\/([\w/-]+\.md)(#[\w-]+)?/g, "[$1]($1$2)"),
         table.join("\n"),
     ].join("\n\n");
 }

@@ -9,9 +9,13 @@ import { recordedRun, resultInWords } from "../conformance/record";
 import { longTests, recorded, resultTable } from "../longTests";
 import { filesOf } from "../scenarios";
 import { commandReference } from "../support/commandReference";
-import { codeIn, type Page, pages, readmeStackFile } from "../support/docs";
+import { commandsBelow, type Page, pages, readmeStackFile } from "../support/docs";
 import { examplesIn } from "../support/docsExamples";
+import { git } from "../support/git";
 import { assertFile } from "../support/golden";
+
+/** A page, with a heading as in `'Heading' in docs/x.md`, `docs/x.md#heading` or `docs/x.md, Heading`. */
+const mention = /(?:'([A-Z][\w ]+)' in )?(docs\/[\w/-]+\.md)(?:#([\w-]+)|, '?([A-Z](?:[\w -]|\.\d)+))?/g;
 
 describe("documentation", () => {
     const all = pages();
@@ -26,11 +30,11 @@ describe("documentation", () => {
     });
 
     it("has the recorded results of the tests on clusters", () => {
-        assertTable("tested.md", "results", resultTable(recorded()));
+        assertTable("contributing/long-tests.md", "results", resultTable(recorded()));
     });
 
     it("has the recorded result of the conformance cases", () => {
-        assertTable("conformance.md", "result", resultInWords(recordedRun()));
+        assertTable("contributing/conformance.md", "result", resultInWords(recordedRun()));
     });
 
     it("describes each test on clusters, in test/scenarios.ts", () => {
@@ -65,6 +69,24 @@ describe("documentation", () => {
             }),
         );
         assert.deepEqual(broken, []);
+    });
+
+    it("has each page and heading that the product names", () => {
+        const folders = ["cli", "components", "config", "examples", "hosts", "lab", "package"];
+        const mentions = git("grep", "-h", "docs/", "--", ...folders, ":!*.md")
+            .split("\n")
+            // Such a line names a page of another project.
+            .filter((line) => !/Sources?: /.test(line))
+            .flatMap((line) => [...line.replaceAll(/https:\S+/g, "").matchAll(mention)]);
+        assert.ok(mentions.length > 100, `only ${mentions.length} mentions`);
+        const broken = mentions.filter(([, before, path, anchor, after]) => {
+            const heading = anchor ?? before ?? after;
+            return !page(path) || (heading && !anchorsIn(page(path)).includes(anchorOf(heading)));
+        });
+        assert.deepEqual(
+            broken.map(([words]) => words),
+            [],
+        );
     });
 
     it("names only existing npm scripts", () => {
@@ -106,7 +128,7 @@ describe("documentation", () => {
     });
 
     it("shows the same CI check as the examples", () => {
-        const [lines] = codeIn(page("docs/ci.md"), "sh");
+        const lines = commandsBelow("docs/team.md", "Read the plan");
         const examples = ["github-actions.yml", "gitlab-ci.yml"].map((name) =>
             readFileSync(join(projectFolder, "examples", "ci", name), "utf8"),
         );
@@ -117,7 +139,7 @@ describe("documentation", () => {
                 command,
             );
         }
-        assert.match(page("docs/ci.md").text, /`allow-master-removal`/);
+        assert.match(page("docs/team.md").text, /`allow-master-removal`/);
     });
 });
 
@@ -138,10 +160,12 @@ function linksIn({ path, text }: Page): Link[] {
 
 /** Anchors that GitHub creates from headings. */
 function anchorsIn({ text }: Page): string[] {
-    return [...text.matchAll(/^#+ (.+)$/gm)].map(([, heading]) =>
-        heading
-            .toLowerCase()
-            .replaceAll(/[^\p{L}\p{N} _-]/gu, "")
-            .replaceAll(" ", "-"),
-    );
+    return [...text.matchAll(/^#+ (.+)$/gm)].map(([, heading]) => anchorOf(heading));
+}
+
+function anchorOf(heading: string): string {
+    return heading
+        .toLowerCase()
+        .replaceAll(/[^\p{L}\p{N} _-]/gu, "")
+        .replaceAll(" ", "-");
 }

@@ -8,7 +8,7 @@ import type { HostInState } from "../../cli/stack/clusterInState";
 import { summary } from "../../components/cluster/plan/summary";
 import { planCluster } from "../../config/clusterPlan";
 import { smallCluster } from "../support/configs/examples";
-import { codeIn, type Page, pages } from "../support/docs";
+import { codeBelow, codeIn, type Page, pages } from "../support/docs";
 import { previousWith } from "../support/previousState";
 
 describe("output in the emergency procedures", () => {
@@ -33,22 +33,19 @@ describe("output in the emergency procedures", () => {
         ]);
         const survey: Survey = { cluster: "prod", masters, ready: [] };
         const recovery = judge(survey, "m1") as Recovery;
-        assertShows("docs/recovery.md", recoveryInWords(survey, "m1", recovery));
-        assertShows("docs/recovery.md", nextSteps("m1", recovery));
+        assertShows("docs/emergencies.md", recoveryInWords(survey, "m1", recovery));
+        assertShows("docs/emergencies.md", nextSteps("m1", recovery));
     });
 
     it("is that of a restore", () => {
         const [m1, ...others] = ["m1", "m2", "m3"].map((name) => ({ name }) as HostInState);
         const snapshot = { name: "2026-12-20T13-23-50Z", taken: "2026-12-20T13:23:50Z", size: 1 };
-        assertShows(
-            "docs/operations/snapshots.md",
-            restoreInWords({ snapshot, member: m1, master: m1, others, unreachable: [] }),
-        );
+        assertShows("docs/snapshots.md", restoreInWords({ snapshot, member: m1, master: m1, others, unreachable: [] }));
     });
 
     it("is that of the settings which replace a dead master", () => {
-        const path = "docs/operations/scaling.md";
-        const { masters } = parse(codeIn(page(path), "yaml")[0]);
+        const path = "docs/nodes.md";
+        const { masters } = parse(codeBelow(path, "Replace a dead host", "yaml")[0]);
         const plan = planCluster(smallCluster({ masters, ssh: { knownHosts: "./known_hosts" } }));
         assertShows(path, summary(plan, previousWith(["m1", "m2", "m3", "w1"]), "m1"));
         assert.deepEqual(masters.at(-1).taints, []);

@@ -4,7 +4,7 @@ import { hasChangedResources, hasNewInstance, type MachineFacts, notKnown } from
 import { someNames } from "../someNames";
 
 /** Ends each warning about machines and their data. */
-export const seeMachines = "See docs/machines.md";
+export const seeMachines = "See docs/own-program.md#guard-the-disks";
 
 export const newMachines =
     "give both the host and its machine's Pulumi resource a new name, and a new address if you set one, so that the new machine is created beside the old one";
@@ -18,7 +18,7 @@ export function reuseRefusals(reuses: string[]): string[] {
         `A host cannot be renamed: it leaves at the end of the run, and needs its machine and its address until then. But ${reuses.slice(0, 5).join("; ")}${reuses.length > 5 ? "; and so on" : ""}.`,
         "To keep the machine, restore the former name, or remove the host in one run and add it in the next.",
         `To replace a machine that this program creates, ${newMachines}. A resource that is named above needs a new name in any case.`,
-        `If a disk is gone already, first run 'pulumi up' with the former entry and 'lost: true', in place of the new entry. If the cluster no longer answers, follow docs/recovery.md. ${seeMachines}`,
+        `If a disk is gone already, first run 'pulumi up' with the former entry and 'lost: true', in place of the new entry. If the cluster no longer answers, follow docs/emergencies.md#a-lost-quorum. ${seeMachines}`,
     ];
 }
 
@@ -30,7 +30,7 @@ export function machineRefusals({ loadBalancers, allowLossOf = [] }: ClusterPlan
     const ofBalancers = withNewDisks(machines, "load-balancer");
     const refusals = [
         withData.length > 0 &&
-            `The instance of ${someNames(withData)} changes, or is not known. A master or etcd host loses its data with its disk, and allowLossOf does not cover that. To replace it, ${newMachines}. If a disk is gone already, set 'lost: true' on its host, or follow docs/recovery.md.`,
+            `The instance of ${someNames(withData)} changes, or is not known. A master or etcd host loses its data with its disk, and allowLossOf does not cover that. To replace it, ${newMachines}. If a disk is gone already, set 'lost: true' on its host, or follow docs/emergencies.md#a-lost-quorum.`,
         ofWorkers.length > 0 &&
             `${someNames(ofWorkers)} would get a new disk without a drain, and lose any local volumes. To replace a worker with a drain, ${newMachines}. To accept the loss, add ${ofWorkers.join(", ")} to allowLossOf.`,
         ofBalancers.length === loadBalancers.length &&

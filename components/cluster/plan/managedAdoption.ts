@@ -14,7 +14,7 @@ import { someNames } from "../someNames";
  */
 export function checkManagedAdoption({ plan, recovery }: ClusterInputs, previous: PreviousCluster): string[] {
     const refuse = (words: string): never => {
-        throw new pulumi.RunError(`${words} No host was changed. See docs/operations/adopting.md.`);
+        throw new pulumi.RunError(`${words} No host was changed. See docs/adopting.md.`);
     };
     if (previous.isManaged && !plan.adoption) {
         refuse("The cluster is managed, and there is no way back. Set 'adoption: managed' again.");

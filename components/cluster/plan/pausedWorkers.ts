@@ -131,9 +131,7 @@ export function refuseMissedChanges(
         );
     }
     if (lines.length > 0) {
-        throw new pulumi.RunError(
-            [...lines, "No host was changed. See docs/operations/upgrades.md, Pause workers."].join("\n"),
-        );
+        throw new pulumi.RunError([...lines, "No host was changed. See docs/upgrades.md, Pause workers."].join("\n"));
     }
 }
 

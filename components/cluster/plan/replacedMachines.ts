@@ -32,7 +32,7 @@ export function replacementRefusals(
     }
     return [
         `The machine of ${someNames(losses)} is replaced, or the host no longer comes from that resource. A master or etcd host loses its data with its machine, so the run stops before Pulumi deletes one.`,
-        `Revert the change. To replace a host, ${newMachines}. If its disk is gone already, set 'lost: true' on it, or follow docs/recovery.md.`,
+        `Revert the change. To replace a host, ${newMachines}. If its disk is gone already, set 'lost: true' on it, or follow docs/emergencies.md#a-lost-quorum.`,
         `If Pulumi has already created the new machines, or if the resource is no machine, follow "After a refusal". ${seeMachines}`,
     ];
 }

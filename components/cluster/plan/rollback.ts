@@ -68,9 +68,7 @@ export function checkRollback(
     const reasons = [...clusterRefusals(plan, previous, record), ...changeRefusals(inputs, previous, takenOut)];
     if (reasons.length > 0) {
         const lines = [`Kubernetes ${from} cannot be rolled back to ${to}.`, ...reasons.map((one) => `- ${one}.`)];
-        throw new pulumi.RunError(
-            `${lines.join("\n")}\nNo host was changed. See docs/operations/upgrades.md, Roll back.`,
-        );
+        throw new pulumi.RunError(`${lines.join("\n")}\nNo host was changed. See docs/upgrades.md, Roll back.`);
     }
     return [
         minors > 0 &&

@@ -46,7 +46,7 @@ function refuseUnsupported({ from, to }: Upgrade, newestRunning: string): void {
     const reason = unsupported({ from, to });
     if (reason) {
         const advice = `To roll back all the same, set upgrade.rollBackFrom to ${newestRunning}`;
-        const more = compare(to, from) < 0 ? `. ${advice} (docs/operations/upgrades.md, Roll back)` : "";
+        const more = compare(to, from) < 0 ? `. ${advice} (docs/upgrades.md, Roll back)` : "";
         const words = `is ${to}, and the last 'pulumi up' has left this cluster with ${from}: ${reason}${more}`;
         throw new ConfigError([{ path: "cluster.kubernetesVersion", words }]);
     }

@@ -21,7 +21,7 @@ import { outdatedNodes, type PreviousCluster } from "../previousCluster";
 import type { Run } from "../run";
 
 const remedy =
-    "Add each to the stack's setting that is named, and its files to kubeadm.files, as secrets. Or remove it from the node, if nothing needs it. Then run 'pulumi up' again. See docs/operations/adopting.md, Settings that were changed by hand.";
+    "Add each to the stack's setting that is named, and its files to kubeadm.files, as secrets. Or remove it from the node, if nothing needs it. Then run 'pulumi up' again. See docs/adopting.md, Settings that were changed by hand.";
 
 /** Refuses a run in which an adopted cluster would lose a setting that it runs with. Other runs open no connection. */
 export class AdoptionGuard {

@@ -90,7 +90,7 @@ function refuseReplaced(replaced: Fingerprint[]): void {
             [
                 `The cluster cannot work with a new ${replaced.map(({ name }) => name).join(", ")}: its hosts and data need the present one. No host was changed.`,
                 "Run 'pulumi up' without --replace, after 'pulumi state untaint' if the resource is tainted.",
-                "If this message stays, the state has lost the value: restore an earlier state with 'pulumi stack import' (docs/deletion.md), or finish 'pulumi destroy', now without --run-program. Without an earlier state, see docs/lost-state.md.",
+                "If this message stays, the state has lost the value: restore an earlier state with 'pulumi stack import' (docs/emergencies.md#import-an-earlier-state), or finish 'pulumi destroy', now without --run-program. Without an earlier state, see docs/emergencies.md#a-lost-state.",
             ].join("\n"),
         );
     }

@@ -67,7 +67,7 @@ follow_encryption() {
   [ "$(digest_of "$wanted_encryption")" != "$(digest_of "$encryption")" ] || return 0
   completed=$(completed_encryption) || exit 1
   is_safe_encryption "$completed" || die "the setting 'encryption' skips a phase, or the previous one is not complete: API servers could not read all data" \
-    "set 'encryption' back, run 'pulumi up', then change one phase after another (docs/operations/encryption.md); if Pulumi's state is older than the last phase, import a newer backup first"
+    "set 'encryption' back, run 'pulumi up', then change one phase after another (docs/security.md#encryption-at-rest); if Pulumi's state is older than the last phase, import a newer backup first"
   refuse_lost_key
   [ -e "$encryption" ] || refuse_second_manifests kube-apiserver # only the first keys need a new argument
   writer=$(first_key_in "$wanted_encryption") former=$(first_key_in "$encryption")

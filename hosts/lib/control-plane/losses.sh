@@ -12,7 +12,7 @@ readonly lib_losses=1
 . "$STEP_LIB/core/version.sh"
 . "$STEP_LIB/node/manifests.sh"
 
-readonly about_edits="'Changes that are not reverted' in docs/operations/status.md"
+readonly about_edits="'Changes that are not reverted' in docs/status.md"
 
 # check_losses FOLDER [ALLOWED]: prints a finding for each loss. ALLOWED has the words "version" and "keys" if the user has asked
 # for that loss.

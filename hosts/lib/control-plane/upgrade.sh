@@ -45,7 +45,7 @@ upgrade_master() {
   refuse_while_others_are_ill # again, because a drain takes minutes
   if [ -e "$rollback_marker" ] && goes_back; then enable_etcd_downgrade; fi
   replace_control_plane_files manifests "Kubernetes $KUBERNETES_VERSION" \
-    "fix the problem that the lines above show, then run 'pulumi up' again: it continues with this node. To go back, see docs/recovery.md, If an upgrade stops" \
+    "fix the problem that the lines above show, then run 'pulumi up' again: it continues with this node. To go back, see docs/upgrades.md, If an upgrade stops" \
     replace_kubelet_and_control_plane
   wait_for_upgraded_node
   finish_with_kubeadm

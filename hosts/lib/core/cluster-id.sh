@@ -68,7 +68,7 @@ refuse_other_cluster_id() {
   local way="set 'reset: true' on it"
   if [ "$(cluster_id_role)" != node ]; then way="run '/usr/local/lib/kubeadm-ha/step remove-load-balancer </dev/null' on it"; fi
   ! carries_other_cluster_id || die "this host belongs to another cluster of kubeadm-ha (its cluster id is $(carried_cluster_id), this cluster's is $CLUSTER_ID)" \
-    "check the host's address; if you have renamed the component or the project, undo that or add an alias; if Pulumi's state was lost, run 'npx kubeadm-ha recover --state' (docs/lost-state.md), or run it again if this stack comes from it; if another stack has taken the cluster over, use only that one; if the state was restored from a backup without the id, remove $cluster_id_folder/$(cluster_id_role) on it; if the other cluster no longer exists, $way"
+    "check the host's address; if you have renamed the component or the project, undo that or add an alias; if Pulumi's state was lost, run 'npx kubeadm-ha recover --state' (docs/emergencies.md#a-lost-state), or run it again if this stack comes from it; if another stack has taken the cluster over, use only that one; if the state was restored from a backup without the id, remove $cluster_id_folder/$(cluster_id_role) on it; if the other cluster no longer exists, $way"
 }
 
 # refuse_other_load_balancer CA: compares the CAs.

@@ -25,7 +25,7 @@ lacks_fixes_for() { [[ $1 == 3.5.* && $2 == 3.6.* ]] && ! is_at_least "$1" "$adv
 # warn_of_missing_fixes OLD NEW
 warn_of_missing_fixes() {
   ! lacks_fixes_for "$1" "$2" \
-    || say "warning: etcd 3.6 may not start after $1, which is older than $advised_before_36: see docs/operations/upgrades.md, To Kubernetes 1.34"
+    || say "warning: etcd 3.6 may not start after $1, which is older than $advised_before_36: see docs/upgrades.md, To Kubernetes 1.34"
 }
 
 # refuse_older_members VERSION: refuses to run a member of this version if another member is too old.
@@ -35,7 +35,7 @@ refuse_older_members() {
   warn_of_missing_fixes "$old" "$1"
   [ -z "$old" ] || ! too_old_beside "$old" "$1" \
     || die "this member would run etcd $1, and another one runs $old: members older than $oldest_beside_37 cannot run beside it" \
-      "update or remove the older member first: see docs/operations/upgrades.md, To Kubernetes 1.37"
+      "update or remove the older member first: see docs/upgrades.md, To Kubernetes 1.37"
 }
 
 # Fails if no member answers. A master's own member may be the one that needs repair, and then another one is asked.

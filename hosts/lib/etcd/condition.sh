@@ -9,7 +9,7 @@
 readonly lib_condition=1
 . "$STEP_LIB/core/say.sh"
 
-readonly if_full="run 'npx kubeadm-ha defragment', or raise quota-backend-bytes (see docs/operations/etcd.md); then run 'pulumi up' again"
+readonly if_full="run 'npx kubeadm-ha defragment', or raise quota-backend-bytes (see docs/snapshots.md#etcds-size); then run 'pulumi up' again"
 # How the user runs etcdctl on the host of a member: hosts have it only in etcd's image.
 readonly etcdctl_command="crictl exec \$(crictl ps --name etcd --latest --quiet) etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/healthcheck-client.crt --key /etc/kubernetes/pki/etcd/healthcheck-client.key"
 # NOSPACE in steps that end this alarm.

@@ -19,7 +19,7 @@ list_members() {
 
 count_members() { list_members | wc -l; }
 
-refuse_silent_etcd() { die "etcd does not answer" "if it has lost its quorum, start the members that are down: switch their hosts on, or run $(repair_command ''); if they will not come back, see docs/recovery.md"; }
+refuse_silent_etcd() { die "etcd does not answer" "if it has lost its quorum, start the members that are down: switch their hosts on, or run $(repair_command ''); if they will not come back, see docs/emergencies.md#a-lost-quorum"; }
 
 own_alarm() { alarm_in "$(etcdctl endpoint health 2>&1)"; }
 

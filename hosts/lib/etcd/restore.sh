@@ -51,7 +51,7 @@ is_in_place() { [ "$(cat "$restoring/done" 2>/dev/null)" = "$1" ]; }
 keep_replaced_data() {
   if [ "$leader" = no ]; then
     [ ! -e "$restoring/replaced" ] || return 0
-    die "etcd has no quorum, so its present state cannot be saved" "start the members that are down: switch their hosts on, or run $(repair_command ''); if they will not come back, see docs/recovery.md"
+    die "etcd has no quorum, so its present state cannot be saved" "start the members that are down: switch their hosts on, or run $(repair_command ''); if they will not come back, see docs/emergencies.md#a-lost-quorum"
   fi
   keep_snapshot "replaced-$(snapshot_time)"
   mkdir -p "$restoring"

@@ -47,7 +47,7 @@ keep_snapshot() {
   time=$(date --utc +%FT%TZ)
   members=$(list_members | cut -d' ' -f2 | sort | paste -sd ' ') || members=''
   etcdctl snapshot save "$taken" >>"$STEP_LOG" 2>&1 || die "etcd could not save a snapshot"
-  state=$(in_member "$(snapshot_program)" snapshot status "$taken" --write-out json 2>>"$STEP_LOG") || die "the new snapshot of etcd is damaged" "if 'dmesg' on this host shows errors of its disk, replace the host (docs/operations/scaling.md); else run the same command again"
+  state=$(in_member "$(snapshot_program)" snapshot status "$taken" --write-out json 2>>"$STEP_LOG") || die "the new snapshot of etcd is damaged" "if 'dmesg' on this host shows errors of its disk, replace the host (docs/nodes.md#replace-a-host); else run the same command again"
   keys+=" $(encryption_keys)" || exit 1 # they may have changed meanwhile
   describe_snapshot "$taken" "$state" "$keys" "$time" "$members" >"$snapshots/$kept_name.conf.tmp"
   # etcd's data may be on a different disk, so the snapshot is copied.

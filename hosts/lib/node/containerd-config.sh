@@ -199,7 +199,7 @@ refuse_disabled_cri() {
 refuse_mirrors_with_folders() {
   has_mirrors "$1" && [ -n "$(registry_folders "$1")" ] || return 0
   die "containerd would not serve kubelet, because its configuration on this host has both 'mirrors' and a 'config_path' ($(registry_folders "$1"))" \
-    "remove one of them from the settings under 'containerd' or the files in $containerd_folder. containerd 2.2.0 and 2.2.1 set that 'config_path' by default: use 2.2.2 or newer ('packages.containerdVersion'), or hosts.toml files instead of 'mirrors' (docs/registries.md); then run 'pulumi up' again"
+    "remove one of them from the settings under 'containerd' or the files in $containerd_folder. containerd 2.2.0 and 2.2.1 set that 'config_path' by default: use 2.2.2 or newer ('packages.containerdVersion'), or hosts.toml files instead of 'mirrors' (docs/hosts.md#private-registries); then run 'pulumi up' again"
 }
 
 # In a different folder, containerd would find none of the running containers, and kubelet would start all pods again

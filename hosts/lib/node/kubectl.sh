@@ -42,5 +42,5 @@ wait_for_api_server() {
   waiting_until "the API server at $ENDPOINT is ready" within_or_log "$limit" kubectl --kubeconfig "$1" --request-timeout=5s get --raw /readyz && return
   [ "$limit" = 120 ] || die "the new endpoint $ENDPOINT does not lead to a ready API server of this cluster" \
     "make it forward to the masters, then run 'pulumi up' again; or set cluster.endpoint back to $(present_endpoint), which this host still uses"
-  die "the API server at $ENDPOINT has not been ready for 2 minutes" "if etcd has lost its quorum, start the masters that are down; if they will not come back, see docs/recovery.md; else follow the advice of 'npx kubeadm-ha status'; $then_repeat"
+  die "the API server at $ENDPOINT has not been ready for 2 minutes" "if etcd has lost its quorum, start the masters that are down; if they will not come back, see docs/emergencies.md#a-lost-quorum; else follow the advice of 'npx kubeadm-ha status'; $then_repeat"
 }

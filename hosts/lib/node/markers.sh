@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The files and folders in /var/lib/kubeadm-ha, and which of them survive the reset of a node (docs/host-states.md).
+# The files and folders in /var/lib/kubeadm-ha, and which of them survive the reset of a node (docs/contributing/host-states.md).
 
 [[ -v lib_node_markers ]] && return
 readonly lib_node_markers=1

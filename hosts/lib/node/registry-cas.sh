@@ -23,7 +23,7 @@ refuse_unread_registry_cas() {
   local folders
   folders=$(registry_folders "$1")
   ! has_mirrors "$1" || die "containerd cannot use 'containerd.registryCas', because its configuration on this host has 'mirrors'" \
-    "replace 'mirrors' in the files of /etc/containerd by hosts.toml files, or add the CA to the host's own CAs instead (docs/registries.md); then run 'pulumi up' again"
+    "replace 'mirrors' in the files of /etc/containerd by hosts.toml files, or add the CA to the host's own CAs instead (docs/hosts.md#private-registries); then run 'pulumi up' again"
   if [ -z "$folders" ] || { [[ $folders == *:* ]] && uses_transfer_service "$1"; }; then
     die "containerd cannot use 'containerd.registryCas', because its config_path is '$folders' on this host" \
       "set config_path to one folder, such as $usual_registry_folder, then run 'pulumi up' again"

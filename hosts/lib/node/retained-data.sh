@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Some mistakes look exactly like `pulumi destroy`. So before a master or etcd member that has not left is reset, it copies what
-# `undo-reset` needs to start it again (docs/deletion.md).
+# `undo-reset` needs to start it again (docs/emergencies.md#undo-a-destroy).
 
 [[ -v lib_retained_data ]] && return
 readonly lib_retained_data=1

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # The state of this host, which is its owner and its membership, and what a step does in each state
-# (docs/host-states.md). Nothing here changes the host or the cluster.
+# (docs/contributing/host-states.md). Nothing here changes the host or the cluster.
 
 [[ -v lib_state ]] && return
 readonly lib_state=1
@@ -165,7 +165,7 @@ node_at_own_server() { ask_for_node "$(marked_name)" --server "https://127.0.0.1
 is_evicted() { is_joined && [ "$(node_at_endpoint)" = missing ]; }
 
 # Checks whether this host's own API server says that the Node is gone: then it has the cluster's current data. After a
-# recovery (docs/recovery.md), masters that were left out still have their Nodes.
+# recovery (docs/emergencies.md#a-lost-quorum), masters that were left out still have their Nodes.
 serves_without_its_node() { is_joined && [ -e "$member_manifest" ] && [ "$(node_at_own_server)" = missing ]; }
 
 # Checks whether kubelet would create this worker's Node again.

@@ -233,7 +233,7 @@ kubeadm_upgrade() {
   begin_checkpoint_change
   say "runs kubeadm upgrade $1"
   run "$(new_kubeadm)" upgrade "$1" --config /run/kubeadm-ha/upgrade.yaml "${@:2}" || die "kubeadm upgrade $1 ended with status $?" \
-    "fix the problem that the lines above show, then run 'pulumi up' again: it upgrades this node before any other. To go back, see docs/recovery.md, If an upgrade stops"
+    "fix the problem that the lines above show, then run 'pulumi up' again: it upgrades this node before any other. To go back, see docs/upgrades.md, If an upgrade stops"
   forget_kept_files
 }
 

@@ -28,7 +28,7 @@ check_firewall() {
   local active
   active=$(active_firewalls | paste -sd ' ')
   [ -n "${FIREWALL:-}" ] || [ -z "$active" ] || finding yellow "$active is active, and nothing will be opened in it" \
-    "set 'firewall: open'; or open what docs/firewall.md lists, and set 'firewall: keep'"
+    "set 'firewall: open'; or open what docs/hosts.md#firewalls lists, and set 'firewall: keep'"
 }
 
 opens_firewall_later() {

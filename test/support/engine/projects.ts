@@ -27,7 +27,7 @@ export function makeProject(folder: string, program: string): string {
     return join(folder, program);
 }
 
-/** Names the installed package's plugin, as docs/runners.md says. */
+/** Names the installed package's plugin, as docs/ssh.md#runners says. */
 export function addPlugin(folder: string): void {
     const lines = "plugins:\n  providers:\n    - name: kubeadm-ha\n      path: ./node_modules/kubeadm-ha/package\n";
     fs.appendFileSync(join(folder, "Pulumi.yaml"), lines);

@@ -2,7 +2,7 @@ import { strict as assert } from "node:assert";
 import type { Run, TestStack } from "../engine/stack";
 import type { LabCluster } from "./labCluster";
 
-/** Leaves an empty stack with the same stack file, as docs/lost-state.md does. Returns the lost state. */
+/** Leaves an empty stack with the same stack file, as docs/emergencies.md#a-lost-state does. Returns the lost state. */
 export function loseState(stack: TestStack): string {
     const state = stack.export();
     for (const args of [["rm", "--force", "--preserve-config", "--yes"], ["init"]]) {

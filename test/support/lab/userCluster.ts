@@ -155,7 +155,7 @@ export class UserCluster extends UpgradeCluster {
         return this.up({ ...this.hostsWith(entries), ...changes });
     }
 
-    /** Lifts the protection, as docs/deletion.md says, and runs `pulumi destroy --run-program`. */
+    /** Lifts the protection, as docs/emergencies.md#delete-a-cluster says, and runs `pulumi destroy --run-program`. */
     destroy(): void {
         if (this.settings.protect !== false) {
             this.up({ protect: false });
@@ -181,7 +181,7 @@ export class UserCluster extends UpgradeCluster {
         this.stack.pulumiOrThrow(["cancel", "--yes"]);
     }
 
-    /** Follows docs/operations/README.md after the engine was killed. */
+    /** Follows docs/emergencies.md after the engine was killed. */
     async upKilledAndContinued(words: string): Promise<void> {
         await this.upKilled(words);
         assert.match(this.up(), /pending operations/);

@@ -32,6 +32,11 @@ describe("benchmark page", () => {
         assert.deepEqual(parts, [expected, expected]);
     });
 
+    it("does not compare a version with itself", () => {
+        const tables = [{ titles: ["version", "time", "ratio"], rows: [["this version", "2 s", "1.00 ×"]] }];
+        assert.match(pageOf({ sections: [{ ...section, tables }], machine }), /\n\| time \|\n\|---\|\n\| 2 s \|\n/);
+    });
+
     it("marks outdated figures before it shows them", () => {
         const page = pageOf({ sections: [{ ...section, outdated: "Joins have changed." }], machine });
         assert.match(page, /\n\*\*These figures are not current\.\*\* Joins have changed\.\n\nFrom three to five/);

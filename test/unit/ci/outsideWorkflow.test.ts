@@ -30,10 +30,9 @@ describe("workflow with internet access (.github/workflows/outside.yml)", () => 
         assert.deepEqual(asked.split(" ").sort(), names.sort());
     });
 
-    it("installs packages on the distributions in the README", () => {
-        const readme = readFileSync(join(projectFolder, "README.md"), "utf8").replaceAll(/\s+/g, " ");
-        const [, named] =
-            /`\.github\/workflows\/outside\.yml` is meant to test (.+?) with the official packages/.exec(readme) ?? [];
+    it("installs packages on the distributions in CONTRIBUTING.md", () => {
+        const guide = readFileSync(join(projectFolder, "CONTRIBUTING.md"), "utf8").replaceAll(/\s+/g, " ");
+        const [, named] = /`outside\.yml` tests .+? each week, on (.+?)\. It also/.exec(guide) ?? [];
         const images = named?.match(/(Debian|Ubuntu|Rocky) [\d., and]+\d/g) ?? [];
         const expected = images.flatMap((words) => {
             const [distribution, ...versions] = words.split(/, | and | /).filter(Boolean);

@@ -50,7 +50,7 @@ describe("expiry of masters' certificates", () => {
     it("causes a warning for CAs, which are not renewed automatically", () => {
         const ends = { "the CA of etcd": "2027-01-10T00:00:00Z", "the CA of Kubernetes": "2036-11-20T00:00:00Z" };
         assert.deepEqual(lastingCertificateWarnings(ends, 60, now), [
-            "the CA of etcd expires at 2027-01-10T00:00:00Z (in 50 days), and is not renewed automatically: see docs/operations/certificates.md",
+            "the CA of etcd expires at 2027-01-10T00:00:00Z (in 50 days), and is not renewed automatically: see docs/security.md#certificates",
         ]);
     });
 

@@ -123,7 +123,7 @@ describe("oidc", () => {
 
     describe("warnings", () => {
         const warningsOf = (changes: Partial<ClusterConfig>) =>
-            planWith(changes).warnings.filter((one) => one.includes("oidc"));
+            planWith(changes).warnings.filter((one) => /oidc|openid/.test(one));
         const https = "http://proxy.example.com:3128";
 
         it("name a group that has the prefix already", () => {

@@ -30,7 +30,7 @@ const configurations: Record<string, KubeadmClusterArgs> = {
     "external CAs": smallCluster({ pki: { external: externalCa } }),
 };
 
-/** Every command that runs only for a new resource, and what an update does. docs/once.md explains each. */
+/** Every command that runs only for a new resource, and what an update does. docs/contributing/architecture.md#steps-that-run-once explains each. */
 const expected = [
     "adopted: c-first-master-found: runs nothing",
     "adopted: c-m1-inspect: runs nothing",

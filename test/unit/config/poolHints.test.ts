@@ -8,7 +8,7 @@ describe("a kubelet setting in the wrong place of a pool or a worker", () => {
     it("gets a hint that the cluster's setting is for all nodes", () => {
         const workers = [{ ...smallCluster().workers[0], ...kubeadm }];
         for (const wrong of [{ pools: { gpu: { kubeadm } } }, { workers }]) {
-            assert.throws(() => planCluster(smallCluster(wrong)), /for all nodes, or see docs\/operations\/pools.md/);
+            assert.throws(() => planCluster(smallCluster(wrong)), /for all nodes, or see docs\/nodes.md#pools/);
         }
     });
 });

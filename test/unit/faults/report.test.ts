@@ -79,8 +79,8 @@ describe("fault report", () => {
         });
     });
 
-    it("matches docs/faults.md", () => {
-        const page = readFileSync(join(projectFolder, "docs", "faults.md"), "utf8");
+    it("matches docs/contributing/faults.md", () => {
+        const page = readFileSync(join(projectFolder, "docs", "contributing", "faults.md"), "utf8");
         assert.equal(page, pageOf(report().results()), "npm run test:faults -- --report");
     });
 

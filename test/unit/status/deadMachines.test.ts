@@ -38,7 +38,7 @@ describe("status of a cluster with dead machines", () => {
         const allLost = /^no master of the cluster answers: .*'npm run recover -- --stack prod --all-lost'/;
         const from = (name: string) =>
             new RegExp(`^etcd has no quorum.*'npm run recover -- --stack prod --from ${name}'`);
-        const ofExternal = /^etcd has no quorum.*follow 'Most members are lost' in docs\/operations\/external-etcd.md$/;
+        const ofExternal = /^etcd has no quorum.*follow 'Most members are lost' in docs\/emergencies.md$/;
         const cases: [string, RegExp, Record<string, string[]>, object?][] = [
             ["if all machines are off", allLost, {}, onMasters],
             ["if all masters are off", allLost, { lb: balancer("000"), w1: facts() }],

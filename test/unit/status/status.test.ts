@@ -160,7 +160,10 @@ describe("status of a cluster", () => {
         const survivor = (endpoint) =>
             answer("fact\tetcd-health\t", "fact\tetcd_server_has_leader\t0", `fact\tendpoint\t${endpoint}`);
         const words = (m2, m3, lb = answer()) => inWords(...examined({ lb, m1: off, m2, m3, w1: answer() }));
-        assert.match(words(off, survivor("000")), /\n\nred +etcd has no quorum.*\n.*docs\/recovery.md/);
+        assert.match(
+            words(off, survivor("000")),
+            /\n\nred +etcd has no quorum.*\n.*docs\/emergencies.md#a-lost-quorum/,
+        );
         assert.doesNotMatch(words(off, survivor("000")), /lost: true|look at the load balancer/);
         assert.doesNotMatch(words(off, survivor("000"), balancer), /quorum/);
         assert.doesNotMatch(words(off, survivor("200")), /quorum/);
