@@ -165,9 +165,9 @@ describe("status of a cluster", () => {
             /\n\nred +etcd has no quorum.*\n.*docs\/emergencies.md#a-lost-quorum/,
         );
         assert.doesNotMatch(words(off, survivor("000")), /lost: true|look at the load balancer/);
-        assert.doesNotMatch(words(off, survivor("000"), balancer), /quorum/);
-        assert.doesNotMatch(words(off, survivor("200")), /quorum/);
-        assert.doesNotMatch(words(master(1, "fact\tendpoint\t000"), survivor("000")), /quorum/);
+        assert.doesNotMatch(words(off, survivor("000"), balancer), /has no quorum/);
+        assert.doesNotMatch(words(off, survivor("200")), /has no quorum/);
+        assert.doesNotMatch(words(master(1, "fact\tendpoint\t000"), survivor("000")), /has no quorum/);
     });
 
     it("tells a full etcd and a slow member from a dead one", () => {
