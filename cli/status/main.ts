@@ -4,7 +4,7 @@ import { exitStatusOf, type Finding } from "../findings";
 import { publicJson } from "../publicJson";
 import type { Stack } from "../stack/stack";
 import { statusWith } from "../stack/statusWith";
-import { inWords } from "./inWords";
+import { inWords } from "../statusInWords";
 import { pageOf } from "./page";
 import { drawTopology } from "./topology";
 

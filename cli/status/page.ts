@@ -2,7 +2,16 @@ import type { ClusterStatus } from "../../components/hostReport/clusterStatus";
 import type { Finding } from "../findings";
 import { inOrder } from "../findings";
 import { type Machine, machinesOf, oncePerMachine } from "../machines";
-import { headingOf, machineRow, networkLines, portLines, titles } from "./inWords";
+import {
+    headingOf,
+    machineRow,
+    networkLines,
+    portLines,
+    supportLines,
+    systemRows,
+    systemTitles,
+    titles,
+} from "../statusInWords";
 import { drawTopology, escapeXml } from "./topology";
 
 /** Renders the status as one HTML page that loads nothing else. @param time when the hosts were asked */
@@ -10,6 +19,7 @@ export function pageOf(status: ClusterStatus, problems: Map<string, Finding[]>, 
     const cells = (values: string[], tag: string) =>
         values.map((value) => `<${tag}>${escapeXml(value)}</${tag}>`).join("");
     const row = (machine: Machine): string => `<tr class="${machine.level}">${cells(machineRow(machine), "td")}</tr>`;
+    const systems = systemRows(machinesOf(status, problems)).map((values) => `<tr>${cells(values, "td")}</tr>\n`);
     const found = inOrder(oncePerMachine(status, problems)).map(
         ({ name, level, words, advice }) =>
             `<li class="${level}">${name && `<b>${escapeXml(name)}</b> `}${escapeXml(words)}<small>${escapeXml(advice)}</small></li>`,
@@ -29,7 +39,7 @@ td { border-top: 1px solid light-dark(#d0d7de, #3d444d) }
 tr.red td:nth-child(2) { color: light-dark(#cf222e, #f85149) } tr.yellow td:nth-child(2) { color: light-dark(#9a6700, #d29922) }
 </style>
 <h1>${escapeXml(headingOf(status))}</h1>
-${[...networkLines(status), ...portLines(status)].map((line) => `<p>${escapeXml(line)}</p>\n`).join("")}<ul>
+${[...supportLines(status), ...networkLines(status), ...portLines(status)].map((line) => `<p>${escapeXml(line)}</p>\n`).join("")}<ul>
 ${found.join("\n")}
 </ul>
 ${drawTopology(status, problems)}
@@ -37,7 +47,7 @@ ${drawTopology(status, problems)}
 <tr>${cells(titles, "th")}</tr>
 ${machinesOf(status, problems).map(row).join("\n")}
 </table>
-<p><small>${time.toISOString().slice(0, 19)}Z</small></p>
+${systems.length > 0 ? `<br>\n<table>\n<tr>${cells(systemTitles, "th")}</tr>\n${systems.join("")}</table>\n` : ""}<p><small>${time.toISOString().slice(0, 19)}Z</small></p>
 </html>
 `;
 }

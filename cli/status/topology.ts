@@ -1,7 +1,7 @@
 import { type ClusterStatus, type HostStatus, networkParts } from "../../components/hostReport/clusterStatus";
 import type { Finding } from "../findings";
 import { worstOf } from "../findings";
-import { partInWords, stateOf } from "./inWords";
+import { partInWords, stateOf } from "../statusInWords";
 
 /** Pixels. */
 const width = 960;

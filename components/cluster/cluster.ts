@@ -1,5 +1,6 @@
 import type { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
+import { endOfSupportInWords, endOfSupportOf } from "../../config/endOfSupport";
 import type { Protections } from "../../config/safeDefaults";
 import type { Addons } from "../addons/addons";
 import type { ExternalEtcd } from "../etcd/externalEtcd";
@@ -108,6 +109,10 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         requireResourceFields(this, opts?.parent);
         for (const warning of runPlan.warnings) {
             pulumi.log.warn(warning, this);
+        }
+        const endOfSupport = endOfSupportOf([inputs.plan.kubernetesVersion], Date.now());
+        if (endOfSupport) {
+            pulumi.log.warn(endOfSupportInWords(endOfSupport), this);
         }
         const run = new Run(inputs, runPlan, this, resources, { check: checkResources, leave });
         const finished = followOrder(run);

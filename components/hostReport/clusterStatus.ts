@@ -1,4 +1,5 @@
 import type { ClusterPlan } from "../../config/clusterPlan";
+import { type EndOfSupport, endOfSupportOf } from "../../config/endOfSupport";
 import type { Role } from "../hostFiles/hostSettings";
 import type { Place, WantedNode } from "../hostFiles/places";
 import type { FailedAt } from "../ssh/failure";
@@ -22,6 +23,8 @@ export interface ClusterStatus {
     stack: string;
     /** As in the configuration. */
     kubernetesVersion: string;
+    /** Of the oldest version in the configuration or on a Node, if it is past or near. It is no problem of the cluster. */
+    endOfSupport?: EndOfSupport;
     /** host:port */
     endpoint: string;
     /** Whether a master reaches a ready API server through the endpoint. Undefined if no master was asked. */
@@ -103,6 +106,11 @@ export interface HostStatus {
     differences: Difference[];
     /** Packages whose update needs a reboot; undefined if no reboot is needed. */
     reboot?: string[];
+    /** Its distribution: "Debian GNU/Linux 12 (bookworm)". */
+    system?: string;
+    /** Versions of the running kernel, and of the installed containerd. */
+    kernel?: string;
+    containerd?: string;
 }
 
 export interface NodeStatus extends Pick<NodeAnswer, "version" | "cordoned" | "conditions" | "reason"> {
@@ -184,9 +192,11 @@ export function statusOf(
     const haveExpired = ends.some((end) => Number(end) * 1000 < now);
     const byName = new Map(nodes.map((node) => [node.name, node]));
     const wanted = new Map(asked.flatMap(({ name, node }) => (node ? [[name, node] as const] : [])));
+    const endOfSupport = endOfSupportOf([plan.kubernetesVersion, ...nodes.map(({ version }) => version)], now);
     return {
         stack,
         kubernetesVersion: plan.kubernetesVersion,
+        ...(endOfSupport && { endOfSupport }),
         endpoint: plan.endpoint,
         ...(throughEndpoint.length > 0 && { endpointReady: throughEndpoint.includes("200") }),
         ...(plan.virtualIp && { virtualIp: plan.virtualIp.address }),
@@ -289,6 +299,9 @@ function hostStatusOf(
         faults,
         differences: withoutDowngrade(differences),
         ...(facts.reboot !== undefined && { reboot: wordsOf(facts.reboot) }),
+        ...(facts.system && { system: facts.system }),
+        ...(facts.kernel && { kernel: facts.kernel }),
+        ...(facts.containerd && { containerd: facts.containerd }),
     };
 }
 

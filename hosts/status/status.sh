@@ -29,6 +29,7 @@ export ETCD=${ETCD:-external}
 . "$STEP_LIB/load-balancer/forward.sh"
 . "$STEP_LIB/load-balancer/nginx.sh"
 . "$STEP_LIB/load-balancer/virtual-ip.sh"
+. "$STEP_LIB/node/containerd-version.sh"
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/kubelet-diagnosis.sh"
 . "$STEP_LIB/node/manifests.sh"
@@ -74,6 +75,12 @@ membership() {
   else
     echo none
   fi
+}
+
+tell_system() {
+  fact system "$(. /etc/os-release && echo "${PRETTY_NAME:-}")"
+  fact kernel "$(uname -r)"
+  fact containerd "$(containerd_version)"
 }
 
 # A service that ends again and again is "activating (auto-restart)" between its attempts.
@@ -274,6 +281,7 @@ membership=$(membership)
 fact membership "$membership"
 disks=$(check_disks)
 grep . <<<"$disks" | sed 's/^/trouble\t/'
+tell_system 2>/dev/null
 if reasons=$(reboot_reasons 2>>"$STEP_LOG"); then fact reboot "$reasons"; fi
 [ "$membership" = joined ] || exit 0
 # The queries take longest, so they begin now. Their lines wait in the pipe, and stay the last of the report.

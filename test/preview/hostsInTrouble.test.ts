@@ -7,7 +7,7 @@ import { forgetLostCluster } from "../../cli/recover/allLost";
 import { recover } from "../../cli/recover/recover";
 import { restore } from "../../cli/recover/restore";
 import { listSnapshots, snapshotsInWords } from "../../cli/snapshots";
-import { inWords } from "../../cli/status/inWords";
+import { inWords } from "../../cli/statusInWords";
 import { placesOf } from "../../components/hostFiles/places";
 import { askForStatus } from "../../components/hostReport/askForStatus";
 import { statusOf } from "../../components/hostReport/clusterStatus";

@@ -120,6 +120,7 @@ describe("previews while ten hosts and the API server are down", function () {
 function lasting(text: string): string {
     return text
         .replace(/^@ previewing update\.+\n/gm, "")
+        .replace(/^warning: The support of Kubernetes .*\n/m, "")
         .replace(/^ {4}~ pulumi:index:Stash: .*\n( {6}.*\n)+/gm, "")
         .replace(/\[id=\S+\]/g, "[id=…]")
         .replace(/(digest *|hostKey): .*/g, "$1: …")

@@ -1,8 +1,8 @@
 import { strict as assert } from "node:assert";
 import { inOrder } from "../../../cli/findings";
 import { planInWords, planRepairs } from "../../../cli/repair/plan";
-import { inWords } from "../../../cli/status/inWords";
 import { pageOf } from "../../../cli/status/page";
+import { inWords } from "../../../cli/statusInWords";
 import { placesOf } from "../../../components/hostFiles/places";
 import { statusOf } from "../../../components/hostReport/clusterStatus";
 import { parseAnswer } from "../../../components/hostReport/hostAnswer";

@@ -1,8 +1,8 @@
 import { strict as assert } from "node:assert";
 import { planInWords, planRepairs } from "../../../cli/repair/plan";
-import { inWords } from "../../../cli/status/inWords";
 import { pageOf } from "../../../cli/status/page";
 import { drawTopology } from "../../../cli/status/topology";
+import { inWords } from "../../../cli/statusInWords";
 import { placesOf } from "../../../components/hostFiles/places";
 import type { AskedHost } from "../../../components/hostReport/askHosts";
 import { statusOf } from "../../../components/hostReport/clusterStatus";
@@ -120,6 +120,35 @@ describe("status of a cluster", () => {
                 }),
             ),
         );
+    });
+
+    it("shows the software of the hosts, with those that are alike in one row", () => {
+        const software = (kernel: string) =>
+            ["system\tDebian <13>", `kernel\t${kernel}`, "containerd\t2.2.1"].map((one) => `fact\t${one}`);
+        const [m1, m2] = [master(1, ...software("6.12.5")), master(0, ...software("6.12.4"), "fact\treboot\t")];
+        const found = examined({ lb: balancer, m1, m2, m3: "is off", w1: answer(...software("6.12.5")) });
+        assert.deepEqual(
+            inWords(...found)
+                .split("\n\n")[2]
+                .split("\n"),
+            [
+                "hosts   system       kernel  containerd  reboot",
+                "m1, w1  Debian <13>  6.12.5  2.2.1",
+                "m2      Debian <13>  6.12.4  2.2.1       pending",
+            ],
+        );
+        assert.match(pageOf(...found, new Date(now)), /<td>m2<\/td><td>Debian &lt;13&gt;<\/td>.*pending/);
+    });
+
+    it("names the end of support of the configuration's version or a Node's, which is no problem", () => {
+        const hosts = { lb: balancer, m1: master(1), m2: master(0), m3: master(0), w1: answer() };
+        const ending = examined(hosts, { kubernetesVersion: "1.35.9" });
+        for (const text of [inWords(...ending), pageOf(...ending, new Date(now))]) {
+            assert.match(text, /The support of Kubernetes 1\.35 ends on 2027-02-28/);
+        }
+        assert.doesNotMatch(JSON.stringify([...ending[1]]), /support/);
+        const old = examined({ ...hosts, m1: answer(node("w1").replace("1.37.2", "1.34.1")) });
+        assert.match(inWords(...old), /^The support of Kubernetes 1\.34 ended on 2026-10-27/m);
     });
 
     it("names a host that was reinstalled", () => {
@@ -392,7 +421,7 @@ describe("status of a cluster", () => {
                 ? { ...place, silent: error.message, ...how, sshSymptom: symptomOf(error as Error) }
                 : { ...place, answer: error };
         });
-        const status = statusOf("prod", plan, asked);
+        const status = statusOf("prod", plan, asked, now);
         return [status, problemsOf(status, now)] as const;
     }
 });

@@ -1,21 +1,23 @@
-import { someNames } from "../../components/cluster/someNames";
+import { someNames } from "../components/cluster/someNames";
 import {
     type ClusterStatus,
     type EtcdStatus,
     type HostStatus,
     networkParts,
-} from "../../components/hostReport/clusterStatus";
-import type { NetworkPart } from "../../components/hostReport/podNetwork";
-import { failedAtInWords } from "../../components/ssh/failure";
-import { commandLine } from "../../config/commandLine";
-import type { Finding } from "../findings";
-import { findingsInWords } from "../findings";
-import { type Machine, machinesOf, oncePerMachine } from "../machines";
-import { table } from "../table";
+} from "../components/hostReport/clusterStatus";
+import type { NetworkPart } from "../components/hostReport/podNetwork";
+import { failedAtInWords } from "../components/ssh/failure";
+import { commandLine } from "../config/commandLine";
+import { endOfSupportInWords } from "../config/endOfSupport";
+import type { Finding } from "./findings";
+import { findingsInWords } from "./findings";
+import { type Machine, machinesOf, oncePerMachine } from "./machines";
+import { table } from "./table";
 
 export const titles = ["host", "", "role", "state", "version", "etcd", "certificates"];
+export const systemTitles = ["hosts", "system", "kernel", "containerd", "reboot"];
 
-/** Renders one screen: the cluster, a table of its machines, then the problems. Healthy workers share one line. */
+/** Renders one screen: the cluster, tables of its machines, then the problems. Healthy workers share one line. */
 export function inWords(status: ClusterStatus, problems: Map<string, Finding[]>): string {
     const machines = machinesOf(status, problems);
     const isCalm = ({ host, level }: Machine): boolean => host.role === "worker" && !host.paused && level === "green";
@@ -25,12 +27,15 @@ export function inWords(status: ClusterStatus, problems: Map<string, Finding[]>)
     if (single !== machines) {
         rows.push(machineRow(calm[0], `${calm[0].host.name} … ${calm.at(-1)?.host.name} (${calm.length})`));
     }
+    const systems = systemRows(machines);
     return [
         headingOf(status),
+        ...supportLines(status),
         ...networkLines(status),
         ...portLines(status),
         "",
         table(titles, rows),
+        ...(systems.length > 0 ? ["", table(systemTitles, systems)] : []),
         ...(problems.size > 0 ? ["", ...findingsInWords(oncePerMachine(status, problems))] : []),
     ]
         .join("\n")
@@ -44,6 +49,10 @@ export function headingOf(status: ClusterStatus): string {
     const cas = casEnd ? `, CAs until ${dateOf(casEnd)}` : "";
     const snapshot = lastSnapshot ? `, last snapshot ${lastSnapshot.slice(0, 16).replace("T", " ")} UTC` : "";
     return `Stack ${stack}: Kubernetes ${kubernetesVersion}, endpoint ${endpoint}${answer}${cas}${snapshot}`;
+}
+
+export function supportLines({ endOfSupport }: ClusterStatus): string[] {
+    return endOfSupport ? [endOfSupportInWords(endOfSupport)] : [];
 }
 
 /** Describes the pod network, if it is known. Its pods are ready even if a firewall drops their traffic. */
@@ -85,6 +94,19 @@ export function machineRow({ host, balancer, level }: Machine, title = host.name
         etcd ? etcdInWords(etcd) : "",
         certificatesEnd ? `until ${dateOf(certificatesEnd)}` : "",
     ];
+}
+
+/** Machines with the same software share a row, so one that differs stands out. */
+export function systemRows(machines: Machine[]): string[][] {
+    const cellsOf = ({ system = "", kernel = "", containerd = "", reboot }: HostStatus): string[] => [
+        system,
+        kernel,
+        containerd,
+        reboot ? "pending" : "",
+    ];
+    const hosts = machines.map(({ host }) => host).filter(({ kernel }) => kernel);
+    const groups = Map.groupBy(hosts, (host) => cellsOf(host).join("\t")).values();
+    return [...groups].map((same) => [someNames(same.map(({ name }) => name)), ...cellsOf(same[0])]);
 }
 
 function etcdInWords({ answers, hasLeader, isLeader, size }: EtcdStatus): string {
