@@ -3,56 +3,73 @@ import { dirname, join, relative, resolve } from "node:path";
 import type { Backend } from "./backend";
 import { isSecret, type StackAccess, variablesFor } from "./ciVariables";
 import { type Files, textOf } from "./project";
-import { type CiSystem, workflowText } from "./workflow";
+import { type CiSystem, type Job, workflowText } from "./workflow";
 
 export interface CiSetUp {
-    /** None if the workflow exists. */
+    /** The workflows that do not exist yet. */
     files: Files;
     /** What is left for the user to do. */
     advice: string[];
 }
 
-/** A branch can edit the workflow, so only the repository's settings can keep the secrets from it. */
-const protection: Record<CiSystem, string> = {
-    github: "and give it required reviewers",
-    gitlab: "and protect it, so that only maintainers can start the job",
+/** A branch can edit a workflow, so only the repository's settings can keep the secrets from it. */
+const protection: Record<CiSystem, Record<Job, string>> = {
+    github: { preview: "and give it required reviewers", nightly: "and limit it to the default branch" },
+    gitlab: {
+        preview: "and protect it, so that only maintainers can start the job",
+        nightly: "with protected variables, and a nightly pipeline schedule for the default branch",
+    },
 };
 
-/** Plans the workflow that previews a stack of the project in the current folder. */
+/** Plans the workflows that preview a stack of the project in the current folder, and check its cluster each night. */
 export function ciSetUp(
     system: CiSystem,
     stack: string,
     backend: StackAccess & Pick<Backend, "fullStackName">,
 ): CiSetUp {
     const root = repositoryAbove(resolve()) ?? resolve();
-    const name = `preview-${stack.replace(/[^\w-]/g, "-")}`;
+    const nameOf = (job: Job): string => `${job}-${stack.replace(/[^\w-]/g, "-")}`;
     const inRoot = (path: string): string => relative(".", join(root, path));
     const pipeline = textOf(inRoot(".gitlab-ci.yml"));
-    const needsInclude = system === "gitlab" && pipeline !== undefined && !new RegExp(`^${name}:`, "m").test(pipeline);
-    const path = {
-        github: `.github/workflows/${name}.yml`,
-        gitlab: needsInclude ? `.gitlab/${name}.yml` : ".gitlab-ci.yml",
-    }[system];
+    const isPipeline = (job: Job): boolean =>
+        job === "preview" && (pipeline === undefined || new RegExp(`^${nameOf(job)}:`, "m").test(pipeline));
+    const pathOf = (job: Job): string =>
+        ({
+            github: `.github/workflows/${nameOf(job)}.yml`,
+            gitlab: isPipeline(job) ? ".gitlab-ci.yml" : `.gitlab/${nameOf(job)}.yml`,
+        })[system];
 
     const source = packageSource();
     const variables = variablesFor(backend);
     const isFromGit = source.startsWith("git");
-    const folder = relative(root, ".");
-    const text = workflowText(system, { stack: backend.fullStackName(), name, folder, isFromGit, variables });
-    const file = inRoot(path);
-    const present = textOf(file);
+    const facts = { stack: backend.fullStackName(), folder: relative(root, "."), isFromGit, variables };
+    const textFor = (job: Job): string =>
+        workflowText(system, {
+            ...facts,
+            job,
+            name: nameOf(job),
+            ...(isPipeline(job) && { include: pathOf("nightly") }),
+        });
+    const jobs: Job[] = ["preview", "nightly"];
+    const missing = jobs.filter((job) => textOf(inRoot(pathOf(job))) === undefined);
+    const includes = jobs
+        .filter((job) => system === "gitlab" && !isPipeline(job) && pipeline?.includes(pathOf(job)) === false)
+        .map((job) => `{ local: ${pathOf(job)} }`);
     const needed = variables.map((variable) => `the ${isSecret(variable) ? "secret" : "variable"} ${variable}`);
     const advice = [
-        present !== undefined && `${file} exists, and stays as it is. To get a new one, delete it first.`,
-        needsInclude && !pipeline.includes(path) && `Add this to .gitlab-ci.yml: include: [{ local: ${path} }]`,
-        `In the settings of your repository, create the environment ${name}, ${protection[system]}. Give only that environment ${new Intl.ListFormat("en-GB").format(needed)} (docs/team.md#previews-in-ci).`,
+        ...jobs
+            .filter((job) => !missing.includes(job))
+            .map((job) => `${inRoot(pathOf(job))} exists, and stays as it is. To get a new one, delete it first.`),
+        includes.length > 0 && `Add this to .gitlab-ci.yml: include: [${includes.join(", ")}]`,
+        `In the settings of your repository, create the environment ${nameOf("preview")}, ${protection[system].preview}. Give only that environment ${new Intl.ListFormat("en-GB").format(needed)} (docs/team.md#previews-in-ci).`,
+        `Also create the environment ${nameOf("nightly")}, ${protection[system].nightly}. Give it the same, and the ${system === "github" ? "secret" : "file variable"} SSH_PRIVATE_KEY, unless the stack has the secret sshPrivateKey. Its runner must reach the hosts over SSH (docs/team.md#a-nightly-check).`,
         backend.url.startsWith("file:") &&
             `Warning: the state is in a folder of this machine (${backend.url}). CI needs a backend that it can reach, such as S3 or Pulumi Cloud.`,
         isOutside(source, root) &&
             `Warning: kubeadm-ha is installed from ${source}, which CI does not have. Install an archive that you commit with the project (docs/start.md#install-the-package).`,
     ];
     return {
-        files: new Map(present === undefined ? [[file, text]] : []),
+        files: new Map(missing.map((job) => [inRoot(pathOf(job)), textFor(job)])),
         advice: advice.filter((line) => line !== false),
     };
 }

@@ -5,9 +5,11 @@ import { isClone } from "../../config/commandLine";
 import { isSecret } from "./ciVariables";
 
 export type CiSystem = "github" | "gitlab";
+export type Job = "preview" | "nightly";
 
 /** What a workflow must know of its project. */
 export interface WorkflowFacts {
+    job: Job;
     /** As for --stack. */
     stack: string;
     /** Of the workflow, its job and its environment. */
@@ -18,19 +20,24 @@ export interface WorkflowFacts {
     isFromGit: boolean;
     /** Names of the environment variables with which Pulumi opens the stack. */
     variables: string[];
+    /** Path of another file of GitLab's pipeline. */
+    include?: string;
 }
 
-const examples: Record<CiSystem, string> = { github: "github-actions.yml", gitlab: "gitlab-ci.yml" };
+const examples: Record<CiSystem, Record<Job, string>> = {
+    github: { preview: "github-actions.yml", nightly: "github-nightly.yml" },
+    gitlab: { preview: "gitlab-ci.yml", nightly: "gitlab-nightly.yml" },
+};
 
 /** The example of examples/ci, fitted to a project. */
 export function workflowText(system: CiSystem, facts: WorkflowFacts): string {
-    const example = readFileSync(join(__dirname, "..", "..", "examples", "ci", examples[system]), "utf8")
+    const example = readFileSync(join(__dirname, "..", "..", "examples", "ci", examples[system][facts.job]), "utf8")
         .replace(/^# To copy it.*\n/m, "")
-        .replace(/^( *)preview:$/m, `$1${facts.name}:`)
+        .replace(/^( *)(preview|nightly):$/m, `$1${facts.name}:`)
         .replaceAll("--stack prod", `--stack ${facts.stack}`)
-        .replace("npx kubeadm-ha check-plan", isClone ? "npm run -s check-plan --" : "$&")
+        .replace(/npx kubeadm-ha ([\w-]+)/g, isClone ? "npm run -s $1 --" : "$&")
         .replace(/(npm ci --ignore-scripts) # from a Git URL: (.*)/, facts.isFromGit ? "$2" : "$1")
-        .replace(/(variables of the environment:) .*/, `$1 ${facts.variables.join(", ")}.`);
+        .replace(/(variables of the environment:(?: SSH_PRIVATE_KEY,)?) .*/, `$1 ${facts.variables.join(", ")}.`);
     const workflow = parseDocument(example);
     (system === "github" ? fitGithub : fitGitlab)(workflow, facts);
     return workflow.toString({ lineWidth: 0, flowCollectionPadding: false });
@@ -39,10 +46,12 @@ export function workflowText(system: CiSystem, facts: WorkflowFacts): string {
 function fitGithub(workflow: Document, { name, folder, variables }: WorkflowFacts): void {
     const job = workflow.getIn(["jobs", name]) as YAMLMap;
     const steps = (job.get("steps") as YAMLSeq<YAMLMap>).items;
-    const env = steps.find((step) => step.get("id") === "preview")?.get("env") as YAMLMap;
+    const env = steps.find((step) => step.hasIn(["env", "PULUMI_BACKEND_URL"]))?.get("env") as YAMLMap;
     workflow.set("name", name);
     job.setIn(["environment", "name"], name);
-    workflow.setIn(["concurrency", "group"], `${name}-\${{ github.event.pull_request.number }}`);
+    if (workflow.has("concurrency")) {
+        workflow.setIn(["concurrency", "group"], `${name}-\${{ github.event.pull_request.number }}`);
+    }
     env.delete("PULUMI_BACKEND_URL");
     env.delete("PULUMI_CONFIG_PASSPHRASE");
     for (const variable of variables) {
@@ -55,7 +64,10 @@ function fitGithub(workflow: Document, { name, folder, variables }: WorkflowFact
     }
 }
 
-function fitGitlab(workflow: Document, { name, folder }: WorkflowFacts): void {
+function fitGitlab(workflow: Document, { name, folder, include }: WorkflowFacts): void {
+    if (include) {
+        workflow.set("include", [{ local: include }]);
+    }
     workflow.setIn([name, "environment", "name"], name);
     if (folder) {
         const script = workflow.getIn([name, "before_script"]) as YAMLSeq;

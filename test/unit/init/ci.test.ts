@@ -81,6 +81,20 @@ describe("init --ci", () => {
             }
         });
 
+        it(`${system}: writes a nightly job with an environment of its own, also for a project that has the preview`, () => {
+            const [preview, [file, text]] = setUp(system, "north").files;
+            const workflow = parse(text);
+            assert.equal((workflow.jobs ?? workflow)["nightly-north"].environment.name, "nightly-north");
+            assert.match(text, /status -- --stack north .*snapshot -- --stack north --test/s);
+            assert.match(text, /schedule.*SSH_PRIVATE_KEY.*AWS_SECRET_ACCESS_KEY/s);
+            assert.doesNotMatch(text, /prod|init --ci|pull_request|merge_request/);
+            writeAll(new Map([[preview[0], "preview-north: {}\n"]]), () => {});
+            const { files, advice } = setUp(system, "north");
+            assert.deepEqual([...files.keys()], [file]);
+            assert.match(advice, /environment nightly-north, .*SSH_PRIVATE_KEY.*must reach the hosts/);
+            assert.equal(advice.includes(`include: [{ local: ${file} }]`), system === "gitlab");
+        });
+
         it(`${system}: keeps a workflow that exists`, () => {
             const { files, file, text } = setUp(system);
             writeAll(files, () => {});
@@ -93,6 +107,19 @@ describe("init --ci", () => {
     it("gitlab: waits for somebody to start the job, and blocks the merge until then", () => {
         const [rule] = parse(setUp("gitlab").text)["preview-prod"].rules;
         assert.deepEqual([rule.when, rule.allow_failure], ["manual", false]);
+    });
+
+    it("gitlab: includes the nightly job in a new pipeline", () => {
+        const { files, text, advice } = setUp("gitlab");
+        assert.deepEqual(parse(text).include, [{ local: [...files.keys()][1] }]);
+        assert.doesNotMatch(advice, /Add this/);
+    });
+
+    it("pins the same versions in the nightly job as in the preview", () => {
+        for (const system of ["github", "gitlab"]) {
+            const pins = [...setUp(system).files.values()].map((text) => text.match(/\d+\.\d+\.\d+|@v\d+/g));
+            assert.deepEqual(pins[1], pins[0]);
+        }
     });
 
     it("takes keys from GitHub's secrets, and the region from its variables", () => {
