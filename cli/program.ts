@@ -146,7 +146,7 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
         .addOption(
             new Option(
                 "--ci <system>",
-                "writes a workflow that previews pull requests; without hosts, only that",
+                "writes workflows that preview pull requests and check the cluster each night; without hosts, only these",
             ).choices(["github", "gitlab"]),
         )
         .option("-s, --stack <name>", "name of the stack, which is created unless it exists", "prod")
@@ -236,6 +236,14 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
         .addOption(json("html", "svg"))
         .addOption(new Option("--html", "prints an HTML page with a picture of the cluster").conflicts("svg"))
         .option("--svg", "prints only the picture");
+
+    onCluster(
+        "support",
+        "Writes one archive for a bug report: status, settings, logs and events, without secrets",
+        "Works with dead hosts and without an API server, and changes nothing. Prints the path of the archive, which has at most 10 MiB of logs (docs/status.md#report-a-bug). Exit status: 0 if it is written, else 1.",
+        1,
+        () => require("./support/main"),
+    );
 
     onCluster(
         "verify",

@@ -5,7 +5,7 @@ import type { ClusterConfig } from "./schema/cluster";
 import { ConfigError } from "./validation/configError";
 import { masked, maskedValue } from "./validation/secrets";
 import { isAtOrBelow, sayPath } from "./validation/settingPath";
-import { check } from "./validation/validate";
+import { check, type Origin } from "./validation/validate";
 
 /** A value that the program uses. */
 export interface EffectiveSetting {
@@ -26,10 +26,11 @@ export function effectiveConfig(
     input: ClusterConfig,
     outputs: Protections & { endpoint?: unknown },
     masterCount?: number,
+    origin?: Origin,
 ): EffectiveSetting[] {
     const past = { isNew: outputs.endpoint === undefined, completed: outputs.encryption };
     const complete = { ...input, ...safeDefaults(input, () => past) };
-    const checked = check(complete, masterCount);
+    const checked = check(complete, masterCount, origin);
     if ("mistakes" in checked) {
         throw new ConfigError(checked.mistakes);
     }
@@ -52,6 +53,10 @@ export function effectiveConfig(
     };
     const used = leavesOf(checked.config).filter(([, value]) => !isTree(value));
     return used.map(([path, value]) => ({ path: masked(path), value: maskedValue(value), source: sourceOf(path) }));
+}
+
+export function settingInWords({ path, value, source }: EffectiveSetting): string {
+    return `${path}: ${JSON.stringify(value)}   # ${source}`;
 }
 
 type Leaf = [path: string, value: unknown];

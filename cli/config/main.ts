@@ -1,4 +1,4 @@
-import { effectiveConfig } from "../../config/effectiveConfig";
+import { effectiveConfig, settingInWords } from "../../config/effectiveConfig";
 import { configOfStack } from "../stack/clusterHosts";
 import type { Stack } from "../stack/stack";
 
@@ -6,7 +6,6 @@ export async function run(stack: Stack, { effective, json }: { effective?: boole
     const { config, masterCount } = configOfStack(stack.settings());
     const all = effectiveConfig(config, stack.outputs(), masterCount);
     const shown = all.filter(({ source }) => effective || source !== "default");
-    const lines = shown.map(({ path, value, source }) => `${path}: ${JSON.stringify(value)}   # ${source}`);
-    console.log(json ? JSON.stringify(shown, null, 2) : lines.join("\n"));
+    console.log(json ? JSON.stringify(shown, null, 2) : shown.map(settingInWords).join("\n"));
     return 0;
 }

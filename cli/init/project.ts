@@ -118,7 +118,8 @@ function missingIgnores({ ssh }: ClusterConfig): string {
     const bare = (line: string): string => line.trim().replace(/^\/|\/$/g, "");
     const present = (textOf(".gitignore") ?? "").split("\n").map(bare);
     const key = ssh?.privateKeyFile?.startsWith("./") ? [ssh.privateKeyFile.slice(1)] : [];
-    return ["node_modules", "kubeconfig", "key.txt", "plan.json", "saved.json", "state.json", "/bundles", ...key]
+    const written = ["kubeconfig", "key.txt", "plan.json", "saved.json", "state.json", "support-*.tar.gz"];
+    return ["node_modules", ...written, "/bundles", ...key]
         .filter((line) => !present.some((other) => `${bare(line)}/`.startsWith(`${other}/`)))
         .map((line) => `${line}\n`)
         .join("");

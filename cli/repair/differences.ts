@@ -2,8 +2,8 @@ import { shellSettings } from "../../components/hostFiles/hostSettings";
 import { placesOf } from "../../components/hostFiles/places";
 import { askHosts, type Question } from "../../components/hostReport/askHosts";
 import { withLibraries } from "../../components/ssh/hostScripts";
+import { maskedDiff } from "../maskedDiff";
 import type { ClusterHosts } from "../stack/clusterHosts";
-import { maskedDiff } from "./maskedDiff";
 
 /** Returns what the repair of a setting changes: lines with "-" go, and lines with "+" come back. */
 export type Differences = (host: string, setting: string) => string[];

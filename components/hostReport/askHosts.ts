@@ -48,13 +48,14 @@ export async function askHosts<Answer>(
     { script, scripts, report, parse }: Question<Answer>,
     places: Place[],
     loginOf: (name: string) => Login | undefined,
+    runner = new HostRunner(reportTimeouts),
 ): Promise<Asked<Answer>[]> {
     const commands = places.map(({ name, settings }) => ({
         ...loginOf(name),
         ...lookWith(script, scripts, settings),
         report,
     }));
-    const outcomes = await runOnHosts(commands, { runner: new HostRunner(reportTimeouts) });
+    const outcomes = await runOnHosts(commands, { runner });
     return places.map(({ settings: _, ...place }, index) => {
         const outcome = outcomes[index];
         try {

@@ -10,6 +10,7 @@ import { createSecret, filesWith, keysInUse } from "../support/lab/secretsAtRest
 import { testImage } from "../support/lab/testImage";
 import { UserCluster } from "../support/lab/userCluster";
 import { assertRecordingsMatch } from "../support/steps/recordings";
+import { supportArchive } from "../support/supportArchive";
 import { testHealthCheck } from "./healthCheck";
 
 /** Pod on a different node that fetches the page by the name of the Service. */
@@ -79,6 +80,29 @@ describe("cluster lifecycle", function () {
             for (const text of [processes, creation.output, cluster.stack.stateFile()]) {
                 assert.deepEqual(secretsIn(text, secrets), []);
             }
+        });
+
+        it("shows the software of each host in status, and writes an archive of real logs without secrets", async () => {
+            const archive = supportArchive(cluster.stack);
+            const { files, said } = archive;
+            const { hosts } = JSON.parse(files["status.json"]);
+            const { output } = cluster.stack.status();
+            assert.match(output, /^hosts +system +kernel +containerd +reboot$/m);
+            for (const name of ["lb", "m1", "w1"]) {
+                const { silent, system, kernel, containerd } = hosts.find((host) => host.name === name);
+                assert.equal(silent, undefined, said);
+                const { stdout } = await cluster.lab.ssh(name, '. /etc/os-release; echo "$PRETTY_NAME"; uname -r');
+                assert.deepEqual([system, kernel], stdout.trim().split("\n"));
+                assert.ok(output.includes(system) && output.includes(kernel), output);
+                assert.ok(name === "lb" || /^2\.\d+\.\d+$/.test(containerd), `${name}: containerd ${containerd}`);
+            }
+            assert.match(files["hosts/w1/step-prepare.log"], /--- prepare ends with status 0/);
+            for (const journal of ["w1/journal-kubelet", "m1/journal-containerd", "lb/journal-kubeadm-ha"]) {
+                assert.match(files[`hosts/${journal}.log`], /^\d{4}-\d\d-\d\dT\S+ \S+ \S+\[\d+\]: /m);
+            }
+            assert.match(files["hosts/m1/events.txt"], / Normal +\w+ +(node|pod)\//);
+            assert.equal(archive.mode, 0o600);
+            assert.deepEqual(secretsIn(Object.values(files).join("\n"), secretsOf(cluster, creation.stepFiles)), []);
         });
 
         it("takes no file of a new host for an edit by hand", async () => {

@@ -131,7 +131,7 @@ describe("init", function () {
         assert.equal(text("known_hosts"), lineOf("m1") + lineOf("w1") + lineOf("Front"));
         assert.equal(
             text(".gitignore"),
-            "node_modules\nkubeconfig\nkey.txt\nplan.json\nsaved.json\nstate.json\n/bundles\n",
+            "node_modules\nkubeconfig\nkey.txt\nplan.json\nsaved.json\nstate.json\nsupport-*.tar.gz\n/bundles\n",
         );
         assert.equal(pulumi(["stack", "--show-name"]).stdout, "prod\n");
 

@@ -47,6 +47,6 @@ function sectionOf(command: Command, shared: Map<string, string[]>): string {
         `## ${command.name()}`,
         ...(command.registeredArguments.length > 0 ? [`\`npx kubeadm-ha ${command.name()} ${command.usage()}\``] : []),
         command.description().replaceAll(/docs\/([\w/-]+\.md)(#[\w-]+)?/g, "[$1]($1$2)"),
-        table.join("\n"),
+        ...(rows.length > 0 ? [table.join("\n")] : []),
     ].join("\n\n");
 }

@@ -28,7 +28,11 @@ describe("kubeadm-ha", () => {
             const help = run(`${name} --help`);
             assert.equal(help.status, 0, help.stderr);
             assert.match(help.stdout, new RegExp(`^Usage: npm run ${name} `));
-            assert.equal(help.stdout.includes("--json "), !["init", "recover", "repair"].includes(name), name);
+            assert.equal(
+                help.stdout.includes("--json "),
+                !["init", "recover", "repair", "support"].includes(name),
+                name,
+            );
         }
     });
 

@@ -5,7 +5,7 @@ address=${address##* }
 
 # Reads a host's settings from stdin. No join runs, so a host counts as a Ready node once it has got them.
 note_node() {
-  eval "$(grep --text -E "^(NODE_NAME|ROLE|KUBERNETES_VERSION|ENDPOINT)='[^']*'\$")"
+  eval "$(grep --text -E "^(NODE_NAME|ROLE|KUBERNETES_VERSION|ENDPOINT|LOG_BYTES)='[^']*'\$")"
   case ${ROLE:-} in
     master) marks='node-role.kubernetes.io/control-plane= \tnode-role.kubernetes.io/control-plane:NoSchedule ' ;;
     worker) marks='\t' ;;
@@ -24,6 +24,11 @@ report() {
   printf 'fact\tnodes\tlisted\n'
 }
 
+# Source: hosts/status/support.sh
+logs() {
+  [ ! -e "$folder/journal" ] || printf 'file\tjournal-kubelet.log\t%s\n' "$(tail -c "$LOG_BYTES" "$folder/journal" | base64 -w 0)"
+}
+
 # Source: 'kubectl get persistentvolumes --output json' in a cluster without any
 no_volumes() {
   cat >/dev/null
@@ -38,9 +43,10 @@ answer() { cat "$folder/$address" 2>/dev/null; }
 record() { echo "$address $SSH_ORIGINAL_COMMAND" >>"$folder/commands"; }
 
 case $SSH_ORIGINAL_COMMAND in
-  */status/status.sh*)
+  */status/status.sh* | */status/support.sh*)
     note_node
     record
+    [ -z "${LOG_BYTES:-}" ] || logs
     if answer | grep -q '^fact.membership'; then answer; else report; fi
     ;;
   *)

@@ -74,6 +74,11 @@ export class StandInHosts {
         writeFileSync(join(this.folder, address), words);
     }
 
+    /** Sets the log of which each host sends its share to `support`. */
+    setJournal(text: string): void {
+        writeFileSync(join(this.folder, "journal"), text);
+    }
+
     /** Makes every command on the host with this address fail, or succeed again. */
     fail(address: string, fails = true): void {
         const file = join(this.folder, `${address}.fails`);

@@ -10,7 +10,7 @@ describe("host scripts", () => {
         const readonly = /^readonly (.*)$/gm;
         const local = /^\s+local (.*)$/gm;
         const ofCheck = ["check", "network", "registries", "sources"].map((name) => `check/${name}.sh`);
-        const clashes = [...allScripts(), ...ofCheck, "status/status.sh"]
+        const clashes = [...allScripts(), ...ofCheck, "status/status.sh", "status/support.sh"]
             .filter((name) => !name.startsWith("lib/"))
             .flatMap((name) => {
                 const together = [...withLibraries(name)].map((path) => ({ path, text: textOf(path) }));

@@ -1,5 +1,5 @@
 import { strict as assert } from "node:assert";
-import { maskedDiff } from "../../../cli/repair/maskedDiff";
+import { maskedDiff } from "../../../cli/maskedDiff";
 
 const manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml";
 

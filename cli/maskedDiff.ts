@@ -1,4 +1,4 @@
-const mask = "[secret]";
+export const mask = "[secret]";
 const mostLines = 60;
 
 /** These files can have secrets in any form, so only the names of their fields are shown. */
@@ -6,9 +6,9 @@ const confidentialFiles = /\/kubernetes\/(files|pki)\//;
 const harmlessFields = /^(apiVersion|kind|name|level)$/;
 
 /** The name of a field, an argument or a variable that may have a secret. `value` is that of a pod's variable. */
-const secretName =
-    /(?:secret|passw|token|credential|api[-_]?key|access[-_]?key|\bauth\b|authorization\b(?!-)|auth_pass|\bvalue\b|\bEnvironment\b)[\w.-]*["']?/;
-const secretValue = new RegExp(`(${secretName.source}\\s*[:= ]\\s*)(?=\\S).*`, "i");
+export const secretName =
+    /(?:secret|passw|token|credential|api[-_]?key|access[-_]?key|\bauth\b|authorization\b(?!-)|auth_pass|\bvalue\b|\bEnvironment\b)[\w.-]*\\*["']?/;
+const secretValue = new RegExp(`(${secretName.source}\\s*[:= ]\\s*)(?=\\S).*`, "gi");
 /** Its value follows: in the next line, and in all that are indented further. */
 const secretBelow = new RegExp(`${secretName.source}\\s*([:=][\\s|>+["'-]*)?$`, "i");
 const loginInUrl = /(?<=:\/\/)\S+(?=@)/g;
@@ -39,7 +39,7 @@ function continuesSecret(above: string[], text: string): boolean {
 
 const withOnlyIndent = (text: string): string => text.replace(/[^\s-].*/s, mask);
 
-function withoutSecrets(text: string): string {
+export function withoutSecrets(text: string): string {
     return text.replace(secretValue, `$1${mask}`).replace(loginInUrl, mask).replace(encodedText, mask);
 }
 

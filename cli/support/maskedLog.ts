@@ -1,0 +1,43 @@
+import { masked, rememberedSecrets, rememberSecrets } from "../../config/validation/secrets";
+import { mask, secretName, withoutSecrets } from "../maskedDiff";
+
+/** Secrets that can be told by their form, also without a name before them. */
+const forms = [
+    /-----BEGIN [A-Z ]*PRIVATE KEY-----[\s\S]*?(?:-----END [A-Z ]*-----|$)/,
+    // The last line of a key whose beginning was cut off.
+    /(?<![\w+/=])[\w+/=]+(?=\n.*-----END [A-Z ]*PRIVATE KEY)/,
+    // PEM in base64, as in a kubeconfig; a JSON web token; the key of snapshots; an access key of AWS.
+    /(?:LS0tLS1CRUdJT|\beyJ[\w-]{8}|AGE-SECRET-KEY-|\bA[KS]IA[A-Z0-9]{16})[\w+/=.-]*/,
+    // A bootstrap token; 32 bytes in base64, as a key for encryption at rest.
+    /\b[a-z0-9]{6}\.[a-z0-9]{16}\b|(?<![A-Za-z0-9+/])[A-Za-z0-9+/]{43}=/,
+];
+const secretForm = new RegExp(forms.map(({ source }) => source).join("|"), "g");
+
+/** What comes before a secret is the first group, and stays. */
+const introduced = [
+    /(\b(?:Bearer|Basic) )[\w+/=.~-]{8,}/g,
+    /(_proxy=)\S+(?=@)/gi,
+    /(:\/\/[^\s?"]*\?)[^\s"]+/g,
+    // A name such as "password" can be a remembered secret, and is then masked already.
+    /(\[secret\][\w.-]*\\*["']?[:=]\s*)\S.*/g,
+    // A block of YAML.
+    new RegExp(`(${secretName.source}: *(?:[|>][-+]?)?\\n)[ \\t].*(?:\\n[ \\t].*)*`, "gi"),
+];
+
+/** Returns a log without control characters, the remembered secrets, and all that has the form or the name of a secret. */
+export function maskedLog(log: string): string {
+    const known = masked(log).replaceAll("\r", "").replace(secretForm, mask);
+    const text = introduced.reduce((rest, pattern) => rest.replace(pattern, `$1${mask}`), known);
+    return withoutSecrets(text).replaceAll(/[^\P{Cc}\t\n]/gu, "?");
+}
+
+/** Adds to the remembered secrets. A log may have one in a URL, in base64, or line by line. The frame of PEM tells other keys. */
+export function alsoMask(values: string[]): void {
+    const all = [...rememberedSecrets().map(({ value }) => value), ...values].flatMap((value) => [
+        value.trim(),
+        ...[encodeURIComponent(value), Buffer.from(value).toString("base64"), ...value.split("\n")]
+            .map((form) => form.trim())
+            .filter((form) => form.length >= 8 && !/^-----[A-Z ]+-----$/.test(form)),
+    ]);
+    rememberSecrets([...new Set(all)].map((value) => ({ path: "", value })));
+}

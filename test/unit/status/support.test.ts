@@ -1,0 +1,61 @@
+import { strict as assert } from "node:assert";
+import { generateKeyPairSync } from "node:crypto";
+import { sharesOf, sizeLimits } from "../../../cli/support/askForLogs";
+import { alsoMask, maskedLog } from "../../../cli/support/maskedLog";
+import { planCluster } from "../../../config/clusterPlan";
+import { rememberSecrets } from "../../../config/validation/secrets";
+import { smallCluster } from "../../support/configs/examples";
+
+describe("logs for a bug report", () => {
+    const newKey = (): string =>
+        generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey.export({
+            type: "pkcs8",
+            format: "pem",
+        }) as string;
+    afterEach(() => rememberSecrets([]));
+
+    it("keep ordinary lines", () => {
+        const log = [
+            "2027-01-09T10:00:00.123 $ kubeadm join --config /etc/kubeadm-ha/join.yaml",
+            `kubelet[7]: "Pulled" image="registry.k8s.io/etcd@sha256:${"a".repeat(64)}"`,
+            '\tGet "https://127.0.0.1:6443/readyz": dial tcp: connection refused',
+        ].join("\n");
+        assert.equal(maskedLog(log), log);
+    });
+
+    it("have nothing of a key whose beginning or end is cut off, whatever is before its lines", () => {
+        alsoMask([newKey()]);
+        const lines = newKey()
+            .replace(/.{30}(?=\n-----END)/, "")
+            .trim()
+            .split("\n");
+        for (const part of [lines.slice(2), lines.slice(0, -1)]) {
+            const shown = maskedLog(part.map((line) => `m1 kubelet[7]: ${line}`).join("\n"));
+            assert.deepEqual(
+                lines.slice(1, -1).filter((line) => shown.includes(line)),
+                [],
+            );
+        }
+    });
+
+    it("hide a value below its name, or after a name that is a secret itself", () => {
+        alsoMask(["password"]);
+        const log =
+            'token: |\n  one\n  hunter2\nnext\ndb_password=hunter2\n{"password": "hunter2"}\npassword:\n  hunter2';
+        assert.doesNotMatch(maskedLog(log), /hunter2/);
+        assert.match(maskedLog(log), /^next$/m);
+    });
+
+    it("have no control characters", () => assert.equal(maskedLog("a\u001b[2J\r\n"), "a?[2J\n"));
+
+    it("of 200 workers fit into the size limit, and leave the masters more", () => {
+        const workers = Array.from({ length: 200 }, (_, index) => ({
+            name: `w${index}`,
+            host: `198.51.100.${index + 1}`,
+        }));
+        const shares = sharesOf(planCluster(smallCluster({ workers, ssh: { knownHosts: "./known_hosts" } })));
+        const sum = Object.values(shares).reduce((one, other) => one + other);
+        assert.ok(sum <= sizeLimits.all && sum > 0.99 * sizeLimits.all, String(sum));
+        assert.equal(shares.m1, 10 * shares.w1);
+    });
+});
