@@ -13,6 +13,7 @@ import { growth } from "./growth";
 import { pageOf } from "./page";
 import type { Bench, BenchOptions, Section } from "./section";
 import { status } from "./status";
+import { support } from "./support";
 import { upOfMany } from "./upOfMany";
 import { versionAt } from "./versions";
 
@@ -23,6 +24,7 @@ const benches: Bench[] = [
         run: createAndGrow,
     },
     { name: "status", words: "status of seven hosts, compared with a login to each", run: status },
+    { name: "support", words: "support of 3 and 100 hosts, compared with status", run: support },
     { name: "growth", words: "Pulumi's work in a growth, with 2 and 30 workers", run: growth },
     {
         name: "up",
