@@ -43,7 +43,7 @@ export function planInWords(plan: Plan, parts: Part[], namesResources = false): 
         isUnchanged && (hidesUpdates ? "Nothing changes, as far as this preview can see." : "Nothing changes."),
         `Resources: ${[...counted(counts), `${counts.same ?? 0} unchanged`].join(", ")}`,
         hidesUpdates &&
-            "This preview lacked the login key or known_hosts. So it counts unchanged steps as updates, and a new login does not show (docs/team.md#previews-in-ci).",
+            "This preview lacked the login key or known_hosts. So it may count unchanged steps as updates, and a new login does not show (docs/team.md#previews-in-ci).",
     ];
     return `${paragraphs.filter(Boolean).join("\n\n")}\n`;
 }

@@ -12,11 +12,14 @@ import { requireSecretAccessKey } from "../etcd/snapshotStore";
 import { loggingRequests } from "../hostFiles/auditPolicy";
 import { authenticating } from "../hostFiles/authentication";
 import { refusingRevokedNodes } from "../hostFiles/revocation";
+import { hasKeyOfFile, type KeyFilesOf, withoutKeys } from "../migrations/4-loginKeys";
 import { StateMigration } from "../migrations/stateMigration";
 import { requireEtcdClientKey } from "../pki/etcdClient";
 import type { RecoveredValues } from "../pki/recovered";
-import type { ResourceOutputs } from "../pulumi/state";
+import { commandType } from "../pulumi/pluginTypes";
+import type { ResourceOutputs, StoredResource } from "../pulumi/state";
 import { stateAtOnce } from "../pulumi/stateAtOnce";
+import { forCommand } from "../ssh/connection";
 import { unknownText } from "../ssh/projectFiles";
 import { SshAccess } from "../ssh/sshAccess";
 import { findPrevious, pastOf } from "./clusterPast";
@@ -102,6 +105,16 @@ export function readInputs(name: string, args: KubeadmClusterArgs, opts?: pulumi
         masterCount,
         secrets: [...rememberedSecrets()],
     };
+    const filesOf: KeyFilesOf = (stored) => access.keyFilesAt(stored);
+    const records = [...previous.records.values()];
+    const hasKeys = hasKeyOfFile(records, previous.applied?.config ?? config, filesOf, sshPrivateKey !== undefined);
+    // The run compares its logins with those that the migration leaves.
+    const migrated = hasKeys
+        ? Object.fromEntries(Object.entries(state).map(([urn, one = {}]) => [urn, withoutKeys(one, filesOf)]))
+        : state;
+    const former = hasKeys ? findPrevious(migrated, name, configured, opts?.aliases) : previous;
+    const migrate = (one: StoredResource): StoredResource =>
+        withoutKeys(one, filesOf, one.type === commandType ? forCommand : undefined);
     return {
         name,
         plan,
@@ -114,9 +127,9 @@ export function readInputs(name: string, args: KubeadmClusterArgs, opts?: pulumi
         unknown,
         recovery,
         restore,
-        state,
-        previous: recovery?.complete(previous) ?? previous,
-        migration: new StateMigration(state),
+        state: migrated,
+        previous: recovery?.complete(former) ?? former,
+        migration: new StateMigration(state, hasKeys ? migrate : undefined),
         etcdClientKey,
         s3SecretAccessKey,
         manifest: networkManifest(plan, name),

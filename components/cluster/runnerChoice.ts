@@ -87,24 +87,25 @@ export function commandRunnerWarnings(
         const size = `${hosts.length} hosts${isBucket ? " and the state in a bucket" : ""}`;
         warnings.push(`With ${size}, 'runner: plugin' is faster, and needs a far smaller state`);
     }
-    if (agentSocket && !existsSync(agentSocket)) {
+    const agents = hosts.flatMap((host) => agentsOnWay(host, agentSocket));
+    if (agentSocket && agents.includes(agentSocket) && !existsSync(agentSocket)) {
         warnings.push(
             `The SSH agent at ${agentSocket} is gone, so remote.Command cannot log in, even with a key. Unset SSH_AUTH_SOCK, or start the agent`,
         );
     }
-    const connections = loginsPerHost * hosts.flatMap((host) => agentsOnWay(host, agentSocket)).length;
+    const connections = loginsPerHost * agents.length;
     if (connections > connectionsOfAgent(platform)) {
         warnings.push(
-            `A run that changes all hosts leaves about ${connections} connections to the SSH agent open, because remote.Command closes none. The agent may then stop answering, so that the run hangs. Set 'runner: plugin', or log in with a key file and without an agent: 'SSH_AUTH_SOCK= pulumi up'`,
+            `A run that changes all hosts leaves about ${connections} connections to the SSH agent open, because remote.Command closes none. The agent may then stop answering, so that the run hangs. Set 'runner: plugin', or ssh.privateKeyFile`,
         );
     }
     return warnings.map((words) => `${words} (docs/ssh.md#runners)`);
 }
 
-/** A Command connects to the agent for the host and for its bastion, even if it has a key. */
-function agentsOnWay({ route, bastion }: SshEndpoint, agentSocket: string | undefined): string[] {
+/** A Command connects to the agent for the host and for its bastion, even with the secret `sshPrivateKey`. A key file has its own. */
+function agentsOnWay({ route, bastion, privateKeyFile }: SshEndpoint, agentSocket: string | undefined): string[] {
     const agent = route?.agent ?? agentSocket;
-    return [...(agent ? [agent] : []), ...(bastion ? agentsOnWay(bastion, agentSocket) : [])];
+    return [...(agent && !privateKeyFile ? [agent] : []), ...(bastion ? agentsOnWay(bastion, agentSocket) : [])];
 }
 
 /** The usual limit of open files, less the agent's own and those for the steps of the whole cluster. */

@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { ResourceOutputs } from "../pulumi/state";
+import type { ResourceOutputs, StoredResource } from "../pulumi/state";
 import { hasStoredDelete, withoutStoredDeletes } from "./4-deletes";
 
 /** Lets the engine rewrite a cluster's state before the run. Only a state that needs it uses that experimental option of Pulumi. */
@@ -8,13 +8,16 @@ export class StateMigration {
     readonly options: pulumi.ResourceOptions;
     private hasRun = false;
 
-    constructor(state: ResourceOutputs) {
+    /** @param withoutKeys only for a state that has the keys of files */
+    constructor(state: ResourceOutputs, withoutKeys?: (resource: StoredResource) => StoredResource) {
         const migrate: pulumi.StateMigration = (args) => {
             this.hasRun = true;
-            return withoutStoredDeletes(args);
+            const result = withoutStoredDeletes(args);
+            const resources = (result?.newState ?? args.oldState) as StoredResource[];
+            return withoutKeys ? { newState: resources.map(withoutKeys) } : result;
         };
         const isNeeded = Object.entries(state).some(([urn, resource]) => hasStoredDelete({ urn, ...resource }));
-        this.options = isNeeded ? { stateMigrations: [migrate] } : {};
+        this.options = isNeeded || withoutKeys ? { stateMigrations: [migrate] } : {};
     }
 
     /** @throws RunError if the engine has left the migration out, as it does in a destroy. The stored deletes would run in a wrong order */

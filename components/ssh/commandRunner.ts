@@ -2,6 +2,8 @@ import { remote } from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import { ProgramWork } from "../pulumi/programWork";
 import { attemptLine } from "./attempt";
+import { type Connection, forCommand } from "./connection";
+import { serveKeyFiles } from "./keyAgent";
 import { ScriptDelivery } from "./scriptDelivery";
 import type { LastOutputsOf, StepArgs, StepRunner } from "./stepRunner";
 
@@ -13,7 +15,14 @@ const discardStdin = "cat >/dev/null";
  * @param state of the stack before this run; no step is registered if it rejects
  */
 export function commandRunner(state: Promise<LastOutputsOf>): StepRunner {
-    const delivery = new ScriptDelivery(state, new ProgramWork());
+    const work = new ProgramWork();
+    const delivery = new ScriptDelivery(state, work);
+    const withAgents = (to: Connection): Connection => {
+        if (work.mayConnect) {
+            serveKeyFiles(to);
+        }
+        return forCommand(to);
+    };
     return (name, step, opts) => {
         const { connection, attempt, first } = step;
         const { stdin, ignoreChanges, ...commands } = commandsOf(step, attempt?.number);
@@ -21,7 +30,7 @@ export function commandRunner(state: Promise<LastOutputsOf>): StepRunner {
             first ? pulumi.output(delivery.stdinOf({ ...first, name, connection, opts, attempt }, text)) : text;
         const args: remote.CommandArgs = {
             ...commands,
-            connection,
+            connection: pulumi.output(connection).apply(withAgents),
             // Files can have passwords that the configuration does not mark as secrets.
             stdin: pulumi.secret(pulumi.all([stdin, state.then(() => true)]).apply(([text]) => deliver(text ?? ""))),
             logging: "stderr",

@@ -1,4 +1,6 @@
+import { resolve } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
+import { fullPath } from "../../config/files/readText";
 import { type DeliveredFile, listFile, stepInput } from "../hostFiles/delivery";
 import { hideField } from "../pulumi/hideFields";
 import { secretIfAny, withSecretsMarked } from "../pulumi/keepSecret";
@@ -15,7 +17,7 @@ import {
 import type { Attempt } from "../state/hostRecord";
 import type { NewAttempt, NewRecord, Records } from "../state/records";
 import { nextAttempt } from "./attempt";
-import type { ConnectionArgs } from "./connection";
+import { type ConnectionArgs, mapHops } from "./connection";
 import { allScripts, hostScripts, installScripts, runAfterFirstLine, runStep } from "./hostScripts";
 import type { HostStep } from "./hostStep";
 import type { PlannedSteps } from "./plannedSteps";
@@ -184,11 +186,7 @@ export class Host {
         // Both runners pause 5 s between two attempts, but less after the first ten.
         const dialErrorLimit = 10 + Math.ceil(seconds / 5);
         // The bastion may be the host that reboots.
-        const patient = ({ proxy, ...to }: ConnectionArgs): ConnectionArgs => ({
-            ...to,
-            dialErrorLimit,
-            ...(proxy && { proxy: patient(proxy as ConnectionArgs) }),
-        });
+        const patient = (to: ConnectionArgs): ConnectionArgs => mapHops(to, (hop) => ({ ...hop, dialErrorLimit }));
         return new Host(this.name, {
             ...this.args,
             access: { connection: (name) => patient(access.connection(name)), elevation: () => this.elevation },
@@ -279,11 +277,15 @@ export class Host {
 
     /** Adds the host's connection, and what sudo reads from stdin. */
     private withLogin({ stdin = "", ...commands }: Omit<StepArgs, "connection" | "brief">): StepArgs {
+        const to = this.args.access.connection(this.name);
+        // The plugin of an inline program runs in another folder. Only a step with a delete keeps these paths in the state.
+        const withFullPath = (hop: ConnectionArgs): ConnectionArgs =>
+            hop.privateKeyFile ? { ...hop, privateKeyFile: resolve(fullPath(hop.privateKeyFile)) } : hop;
         return {
             ...commands,
             stdin: stdinFor(stdin, this.elevation),
             brief: this.args.brief,
-            connection: withSecretsMarked(this.args.access.connection(this.name)),
+            connection: withSecretsMarked(commands.delete ? to : mapHops(to, withFullPath)),
         };
     }
 }

@@ -1,7 +1,10 @@
 import { createPrivateKey } from "node:crypto";
 import { type ParsedKey, utils } from "ssh2";
 import { parsePrivateKey } from "sshpk";
+import { FileError, orFileError } from "../../config/files/fileError";
+import { readText } from "../../config/files/readText";
 import { privateKeyForm, tidyKey } from "../../config/ssh/privateKey";
+import type { Connection } from "./connection";
 
 /** The private key or its passphrase cannot be used. */
 export class UnusableKey extends Error {}
@@ -26,6 +29,15 @@ export function parseLoginKey(text: string, passphrase: string | undefined): Par
 
 /** Parsed once, also if that fails: a passphrase makes it slow on purpose. */
 const parsedKeys = new Map<string, ParsedKey | UnusableKey>();
+
+/** Undefined if only the SSH agent has its key. @throws UnusableKey */
+export function keyOfHop({ privateKey, privateKeyFile, privateKeyPassword }: Connection): ParsedKey | undefined {
+    const text = privateKeyFile ? orFileError(() => readText(privateKeyFile).text) : privateKey || undefined;
+    if (text instanceof FileError) {
+        throw new UnusableKey(`the login key ${text.message}`);
+    }
+    return text === undefined ? undefined : loginKeyOf(text, privateKeyPassword);
+}
 
 /** @throws UnusableKey */
 export function loginKeyOf(text: string, passphrase: string | undefined): ParsedKey {

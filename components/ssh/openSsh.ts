@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { isAuthorities } from "../../config/ssh/knownHosts";
-import { agentOf, type Connection, hopsOf } from "./connection";
+import { agentOf, type Connection, hasKey, hopsOf } from "./connection";
 import { lastWords, NoLogin, ofBastion, RefusedLogin, silentFailure, withGreeting } from "./loginFailure";
-import { loginKeyOf, unlockedKey } from "./loginKey";
+import { keyOfHop, unlockedKey } from "./loginKey";
 import { begun, certificatesInAgent, OpenSshFiles } from "./openSshFiles";
 import { isCertificate, keysOfAgent, startAgent } from "./sshAgent";
 import { CommandFailed, Lines, type Listener, type Patience, type Started, within } from "./sshClient";
@@ -20,7 +20,7 @@ export function needsOpenSsh(to: Connection): boolean {
         if (hop.openSsh || isAuthorities(hop.hostKey ?? "")) {
             return true;
         }
-        return hop.privateKey
+        return hasKey(hop)
             ? certificatesInAgent(hop).length > 0
             : keysOfAgent(agentOf(hop)).some((key) => isCertificate(key) || key.type.startsWith("sk-"));
     });
@@ -36,7 +36,7 @@ export function mayWorkWithoutOpenSsh(to: Connection, error: Error): boolean {
         return false;
     }
     return error instanceof RefusedLogin
-        ? hops.some((hop) => hop.privateKey && keysOfAgent(agentOf(hop)).length > 0)
+        ? hops.some((hop) => hasKey(hop) && keysOfAgent(agentOf(hop)).length > 0)
         : /spawn ssh\S* ENOENT/.test(error.message);
 }
 
@@ -60,10 +60,10 @@ export async function startWithOpenSsh(
     const agents: (() => void)[] = [];
     try {
         files.write(patience);
-        for (const [index, { privateKey = "", privateKeyPassword }] of hops.entries()) {
-            const socket = files.ownAgentOf(index);
-            if (socket) {
-                agents.push(await startAgent(socket, unlockedKey(loginKeyOf(privateKey, privateKeyPassword))));
+        for (const [index, hop] of hops.entries()) {
+            const [socket, key] = [files.ownAgentOf(index), keyOfHop(hop)];
+            if (socket && key) {
+                agents.push(await startAgent(socket, unlockedKey(key)));
             }
         }
         cancelled.throwIfAborted();

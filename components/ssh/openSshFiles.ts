@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { fullPath } from "../../config/files/readText";
 import type { HostKey } from "../../config/schema/hostKey";
 import { isAuthorities } from "../../config/ssh/knownHosts";
-import { agentOf, type Connection } from "./connection";
-import { loginKeyOf } from "./loginKey";
+import { agentOf, type Connection, hasKey } from "./connection";
+import { keyOfHop } from "./loginKey";
 import { isCertificate, keysOfAgent } from "./sshAgent";
 import type { Patience } from "./sshClient";
 
@@ -60,8 +60,8 @@ LogLevel DEBUG1`;
 
     /** Socket for an agent with the hop's `privateKey`; undefined if the hop does not log in with that. */
     ownAgentOf(index: number): string | undefined {
-        const { privateKey, openSsh } = this.hops[index];
-        return privateKey && !openSsh?.identityFiles ? join(this.folder, `agent${index}`) : undefined;
+        const hop = this.hops[index];
+        return hasKey(hop) && !hop.openSsh?.identityFiles ? join(this.folder, `agent${index}`) : undefined;
     }
 
     /** What ssh has logged about a hop. */
@@ -99,11 +99,10 @@ LogLevel DEBUG1`;
 
 /** The certificates for a connection's `privateKey` in the user's agent. A certificate has the fields of its key. */
 export function certificatesInAgent(hop: Connection): HostKey[] {
-    const { privateKey, privateKeyPassword } = hop;
-    if (!privateKey) {
+    const blob = keyOfHop(hop)?.getPublicSSH();
+    if (!blob) {
         return [];
     }
-    const blob = loginKeyOf(privateKey, privateKeyPassword).getPublicSSH();
     const fields = blob.subarray(4 + blob.readUInt32BE(0));
     return keysOfAgent(agentOf(hop)).filter(
         (one) => isCertificate(one) && Buffer.from(one.key, "base64").includes(fields),

@@ -1,8 +1,9 @@
 import { existsSync } from "node:fs";
+import { homedir } from "node:os";
 import * as pulumi from "@pulumi/pulumi";
 import { orFileError } from "../../config/files/fileError";
 import { fullPath, readText } from "../../config/files/readText";
-import { type PrivateKeyForm, privateKeyForm, tidyKey } from "../../config/ssh/privateKey";
+import { type PrivateKeyForm, privateKeyForm } from "../../config/ssh/privateKey";
 import { configFilePath, type NamedFile, type SshEndpoint } from "../../config/ssh/sshEndpoint";
 import type { SshSecrets } from "../../config/sshSecrets";
 import type { Mistake } from "../../config/validation/configError";
@@ -13,7 +14,10 @@ import { type ProjectFiles, unknownText } from "./projectFiles";
 import { keysOfAgent } from "./sshAgent";
 
 /** The login key in the arguments of a connection. */
-export type Login = Pick<ConnectionArgs, "privateKey" | "privateKeyPassword" | "agentSocketPath" | "openSsh">;
+export type Login = Pick<
+    ConnectionArgs,
+    "privateKey" | "privateKeyFile" | "privateKeyPassword" | "agentSocketPath" | "openSsh"
+>;
 
 /** Default of MaxAuthTries in sshd_config(5). Each key that is offered is a try. */
 const maxAuthTries = 6;
@@ -66,7 +70,7 @@ export class PrivateKeys {
             return this.fromFile(named, agent);
         }
         if (this.secrets.sshPrivateKey !== undefined) {
-            return this.withPassword(this.secrets.sshPrivateKey);
+            return this.withPassword({ privateKey: pulumi.secret(this.secrets.sshPrivateKey) });
         }
         return route?.identityFiles.length ? this.fromRoute(route, agent) : this.fromAgent(agent);
     }
@@ -89,8 +93,10 @@ export class PrivateKeys {
     private fromFile(named: NamedFile, agent: string | undefined): Login {
         const { file, path } = named;
         const text = this.files.read(named);
+        // Also with a key that needs no passphrase, because that of a colleague may need it.
+        const login = this.withPassword({ privateKeyFile: portable(file) });
         if (text === undefined) {
-            return { privateKey: unknownText };
+            return file.endsWith(".pub") ? { privateKey: unknownText } : login;
         }
         const form = privateKeyForm(text);
         if (form === "public" || form === "hardware") {
@@ -104,10 +110,6 @@ export class PrivateKeys {
         if (!this.isUsable(form)) {
             this.unusable.set(file, { path, words: `${JSON.stringify(file)} ${refusals[form]}` });
         }
-        // A changed text would run all steps of a remote.Command again. So it stays as it is if that can read it.
-        const key = /(^|\n)-----BEGIN .*-----[ \t]*\r?\n/.test(text) ? text : tidyKey(text);
-        // remote.Command refuses a password for a key that has none.
-        const login = form === "encrypted" ? this.withPassword(key) : { privateKey: pulumi.secret(key) };
         const beside = [`${file}-cert.pub`].filter((one) => existsSync(fullPath(one)));
         return this.withCertificates(login, beside, path);
     }
@@ -118,7 +120,7 @@ export class PrivateKeys {
         const file = identityFiles.find((one) => this.isUsable(formOf(one)));
         const login = file ? this.fromFile({ file, path: configFilePath }, agent) : {};
         // ssh cannot use the stack's passphrase.
-        if (file && (identityFiles.length === 1 || login.privateKeyPassword)) {
+        if (file && (identityFiles.length === 1 || formOf(file) === "encrypted")) {
             return login;
         }
         const offered = file ? `only ${file}` : "the keys of the SSH agent instead";
@@ -155,11 +157,16 @@ export class PrivateKeys {
         return { ...login, openSsh: { ...login.openSsh, certificateFiles } };
     }
 
-    private withPassword(key: pulumi.Input<string>): Login {
+    private withPassword(key: Login): Login {
         const { sshPrivateKeyPassword: password } = this.secrets;
-        return {
-            privateKey: pulumi.secret(key),
-            ...(password !== undefined && { privateKeyPassword: pulumi.secret(password) }),
-        };
+        return { ...key, ...(password !== undefined && { privateKeyPassword: pulumi.secret(password) }) };
     }
+}
+
+/** A program may compute a path from the home folder or from its own, which differ between users. The inner one counts. */
+function portable(file: string): string {
+    const forms = Object.entries({ "~": homedir(), ".": process.cwd() }).flatMap(([short, folder]) =>
+        file.startsWith(`${folder}/`) ? short + file.slice(folder.length) : [],
+    );
+    return forms.sort((one, other) => one.length - other.length)[0] ?? file;
 }

@@ -6,7 +6,7 @@ import { type SshEndpoint, sshEndpoints } from "../../config/ssh/sshEndpoint";
 import type { SshSecrets } from "../../config/sshSecrets";
 import { ConfigError } from "../../config/validation/configError";
 import { CommandLimits } from "./commandLimits";
-import type { ConnectionArgs as Connection } from "./connection";
+import { type ConnectionArgs as Connection, hopsOf, type Connection as Known } from "./connection";
 import { FirstUse } from "./firstUse";
 import type { SshServer } from "./hostKeyScan";
 import { HostKeys } from "./hostKeys";
@@ -35,6 +35,8 @@ export class SshAccess {
     private readonly hostKeys: HostKeys;
     private readonly privateKeys: PrivateKeys;
     private readonly connections = new Map<string, Connection>();
+    /** By the addresses of a host and its bastions. */
+    private readonly keyFiles = new Map<string, (string | undefined)[]>();
     /** Masters with a load balancer, by the load balancer's name. */
     private readonly masterOf: Map<string, string | undefined>;
 
@@ -56,6 +58,10 @@ export class SshAccess {
         this.masterOf = new Map(plan.loadBalancers.map(({ name, master }) => [name, master]));
         for (const [name, endpoint] of endpoints) {
             const connection = this.connect(endpoint, this.masterOf.get(name) ?? name);
+            this.keyFiles.set(
+                addressesOf(connection as Known),
+                hopsOf(connection as Known).map((hop) => hop.privateKeyFile),
+            );
             const urns = machines[this.masterOf.get(name) ?? name]?.map(({ urn }) => urn) ?? [];
             // So each step on the host depends on them, and they are deleted after its last one.
             const host = urns.length > 0 ? pulumi.all(urns).apply(() => endpoint.host) : endpoint.host;
@@ -72,6 +78,11 @@ export class SshAccess {
     /** Connection to a host of the plan, by its name. */
     connection(name: string): Connection {
         return this.connections.get(name) as Connection;
+    }
+
+    /** The key files for the host at the address of this connection, and for its bastions. None if the plan has no such host. */
+    keyFilesAt(stored: Known): (string | undefined)[] {
+        return this.keyFiles.get(addressesOf(stored)) ?? [];
     }
 
     /** How steps become root on a host of the plan, by its name. */
@@ -137,4 +148,8 @@ export class SshAccess {
             pulumi.log.warn(`${path}: ${words}`);
         }
     }
+}
+
+function addressesOf(to: Known): string {
+    return JSON.stringify(hopsOf(to).map(({ host, port }) => [host, port]));
 }

@@ -5,7 +5,7 @@ import { hostAndPortOf } from "../../config/schema/formats";
 import { fingerprint, parseHostKey, usableTypes } from "../../config/schema/hostKey";
 import { agentOf, type Connection } from "./connection";
 import { NoLogin, OtherHostKey, ofBastion, RefusedLogin, silentFailure, withGreeting } from "./loginFailure";
-import { loginKeyOf } from "./loginKey";
+import { keyOfHop } from "./loginKey";
 import { type Symptom, TimedOut } from "./symptom";
 
 export type { Connection };
@@ -145,8 +145,8 @@ export class SshClient {
     }
 
     private loginOf(to: Connection): ConnectConfig {
-        const { user = "root", privateKey, privateKeyPassword } = to;
-        const key = privateKey ? loginKeyOf(privateKey, privateKeyPassword) : undefined;
+        const { user = "root" } = to;
+        const key = keyOfHop(to);
         const agent = agentOf(to);
         const logins: AnyAuthMethod[] = [
             ...(key ? [{ type: "publickey" as const, username: user, key }] : []),

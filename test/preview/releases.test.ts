@@ -89,6 +89,8 @@ for (const version of formatNames) {
             assert.deepEqual(cluster.hosts.stepsOn("127.0.0.21"), stepsOnWorker);
             assert.deepEqual(undone(cluster), []);
             assert.deepEqual(storedDeletes(cluster), ["release-deletion-guard"]);
+            const keyLine = readFileSync(cluster.hosts.privateKeyFile(), "utf8").split("\n")[4];
+            assert.ok(!cluster.stack.export("--show-secrets").includes(keyLine), "the state has the login key");
             assert.deepEqual(cluster.stack.plan(), []);
         });
     });

@@ -84,5 +84,6 @@ describe("runner: command", () => {
         assert.equal(warnings({ workers: workers.slice(1) }), "");
         assert.match(warnings({ workers }), /101 hosts, 'runner: plugin'/);
         assert.match(warnings({}, `${__dirname}/gone`), /Unset SSH_AUTH_SOCK/);
+        assert.equal(warnings({ ssh: { privateKeyFile: "~/id" } }, `${__dirname}/gone`), "");
     });
 });

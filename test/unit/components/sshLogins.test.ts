@@ -1,12 +1,13 @@
 import { strict as assert } from "node:assert";
 import crypto from "node:crypto";
-import { rmSync } from "node:fs";
+import { mkdirSync, rmSync } from "node:fs";
 import { mock } from "node:test";
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterInState, HostInState } from "../../../cli/stack/clusterInState";
 import { addConfiguredLogins } from "../../../cli/stack/configuredLogins";
 import { resolved } from "../../../components/pulumi/resolved";
 import type { Connection } from "../../../components/ssh/connection";
+import { keyOfHop } from "../../../components/ssh/loginKey";
 import { SshAccess } from "../../../components/ssh/sshAccess";
 import { planCluster } from "../../../config/clusterPlan";
 import type { ClusterConfig } from "../../../config/schema/cluster";
@@ -53,20 +54,28 @@ describe("logins as people have them", () => {
     describe("key files", () => {
         const withFile = (content: string | Buffer) => ({ ssh: { privateKeyFile: keys.file("other", content) } });
 
-        it("reach the connection as they are, and nothing else does", async () => {
-            for (const end of ["\n", "\r\n", " \n"]) {
-                const privateKey = keys.text("id").replaceAll("\n", end);
-                const rest = { host: "192.0.2.11", port: 22, user: "root", hostKey, dialErrorLimit: 15 };
-                assert.deepEqual(await m1Of(withFile(privateKey)), { ...rest, privateKey });
+        it("reach the connection only by a name that is the same for all users", async () => {
+            const rest = { host: "192.0.2.11", port: 22, user: "root", hostKey, dialErrorLimit: 15 };
+            assert.deepEqual(await m1Of({}), { ...rest, privateKeyFile: "~/id" });
+            mkdirSync(keys.path("project"));
+            mock.method(process, "cwd", () => keys.path("project"));
+            const privateKeyFile = keys.file("project/id", keys.text("id"));
+            assert.deepEqual(await m1Of({ ssh: { privateKeyFile } }), { ...rest, privateKeyFile: "./id" });
+        });
+
+        it("may have a byte order mark, UTF-16, indentation or other line ends", async () => {
+            const text = keys.text("id");
+            const utf16 = Buffer.from(`\uFEFF${text}`, "utf16le");
+            const ends = ["\r", "\r\n", " \n"].map((end) => text.replaceAll("\n", end));
+            for (const form of [`\uFEFF${text}`, utf16, text.replace(/^/gm, "  "), ...ends]) {
+                const key = keyOfHop(await m1Of(withFile(form)));
+                assert.equal(`${key?.type} ${key?.getPublicSSH().toString("base64")}`, keys.publicKey("id"));
             }
         });
 
-        it("may have a byte order mark, UTF-16, indentation or old line ends", async () => {
-            const text = keys.text("id");
-            const utf16 = Buffer.from(`\uFEFF${text}`, "utf16le");
-            for (const form of [`\uFEFF${text}`, utf16, text.replace(/^/gm, "  "), text.replaceAll("\n", "\r")]) {
-                assert.equal((await m1Of(withFile(form))).privateKey, text);
-            }
+        it("are named if a later login does not find them", () => {
+            const stored = { host: "192.0.2.11", privateKeyFile: "~/gone" };
+            assert.throws(() => keyOfHop(stored), /the login key "~\/gone" does not exist/);
         });
 
         it("are refused without any one of their lines", () => {
@@ -158,8 +167,8 @@ describe("logins as people have them", () => {
             const to = await m1Of({ runner: "command", ssh: { configFile }, masters });
             assert.deepEqual(hops(to), ["ops@192.0.2.11:2222", "jump@192.0.2.1:22022"]);
             assert.deepEqual(
-                [to.privateKey, to.hostKey, to.proxy?.privateKey],
-                [keys.text("id"), hostKey, keys.text("id")],
+                [to.privateKeyFile, to.hostKey, (to.proxy as Connection).privateKeyFile],
+                ["~/id", hostKey, "~/id"],
             );
             assert.deepEqual(warnings, []);
         });
