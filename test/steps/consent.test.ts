@@ -191,6 +191,7 @@ describeChange("reset: a master that has not left", {
     given: withSnapshot,
     steps: onStacked("m1", "reset"),
     hasOutage: true,
+    always: [/end_record\|present_settings/],
     check(cluster) {
         const host = cluster.host("m1");
         assertWiped(cluster, "m1");

@@ -6,6 +6,7 @@
 [[ -v lib_cluster_id ]] && return
 readonly lib_cluster_id=1
 . "$STEP_LIB/core/disk.sh"
+. "$STEP_LIB/core/record.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/node/ca-bundle.sh"
 
@@ -86,4 +87,8 @@ carry_cluster_id() {
   put_marker "$file"
 }
 
-drop_cluster_id() { rm -f "$cluster_id_folder/$(cluster_id_role)"; }
+# A repeated step is ignored from here on, so it would not remove the record's copies of the cluster's files.
+drop_cluster_id() {
+  save_record
+  rm -f "$cluster_id_folder/$(cluster_id_role)"
+}
