@@ -88,6 +88,10 @@ export const scenarios: Record<string, string> = {
         "A Deployment that starts slowly and has no disruption budget, in an upgrade, a round of reboots and the replacement of both workers. A network agent that does not return, and a webhook that refuses it",
     threeMachines:
         "[Three masters serve an application](../serve-an-application.md) through Traefik and a virtual IP address: an upgrade, a round of reboots, a worker that joins and leaves, and a power cut on each machine",
+    database:
+        "Those three masters serve HTTPS and keep PostgreSQL's rows through an upgrade, a round of reboots, and the power cut and replacement of the primary's machine. Then their objects come back from the bucket",
+    leftAlone:
+        "Those three masters get and revoke logins, are rebooted by hand under an application, and renew their certificates through two expiries without a run, while one of them is off",
     data: "Claims that cannot be bound, `packages.extra`, local volumes on nodes that are lost, installed again or leave, and a rehearsal and two restores from the bucket",
     badDays:
         "Three masters forward SSH: probes, a long session while backends change, a pod on a load balancer's port, a dead nginx on the holder of the address, two `repair` commands at once, and a master that is cut off",

@@ -5,6 +5,7 @@ import { labVmImage } from "../lab/vmImage";
 import { addons } from "./addons";
 import { cilium } from "./cilium/cilium";
 import { cloudController } from "./cloudController/cloudController";
+import { database } from "./database/database";
 import { goPiece } from "./go";
 import { bundle, derivedBundles, earlierBundles } from "./kubernetes/bundle";
 import { conformanceSuite } from "./kubernetes/conformance/suite";
@@ -43,6 +44,7 @@ export const pieces: Piece[] = [
     policyAgentImage,
     cloudController,
     velero,
+    database,
     ...languages,
     goPiece,
 ];

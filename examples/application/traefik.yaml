@@ -1,4 +1,4 @@
-# Traefik on every node that takes pods, behind the NodePort 30080 (docs/serve-an-application.md).
+# Traefik on every node that takes pods, behind the NodePorts 30080 and 30443 (docs/serve-an-application.md).
 apiVersion: v1
 kind: ServiceAccount
 metadata: { name: traefik, namespace: traefik }
@@ -40,10 +40,13 @@ spec:
             - --providers.kubernetesingress
             - --entrypoints.web.address=:8000
             - --entrypoints.web.transport.lifecycle.requestacceptgracetimeout=5s
+            - --entrypoints.websecure.address=:8443
+            - --entrypoints.websecure.http.tls=true
+            - --entrypoints.websecure.transport.lifecycle.requestacceptgracetimeout=5s
             - --entrypoints.traefik.address=:8080
             - --ping
             - --global.checknewversion=false
-          ports: [{ name: web, containerPort: 8000 }]
+          ports: [{ name: web, containerPort: 8000 }, { name: websecure, containerPort: 8443 }]
           readinessProbe:
             httpGet: { path: /ping, port: 8080 }
             # /ping answers before Traefik has read the Ingresses. Until then, requests would get a 404.
@@ -63,4 +66,6 @@ spec:
   # The same for the load balancer on the node itself, which is not external. Needs Kubernetes 1.34.
   trafficDistribution: PreferSameNode
   selector: { app: traefik }
-  ports: [{ name: web, port: 80, targetPort: web, nodePort: 30080 }]
+  ports:
+    - { name: web, port: 80, targetPort: web, nodePort: 30080 }
+    - { name: websecure, port: 443, targetPort: websecure, nodePort: 30443 }

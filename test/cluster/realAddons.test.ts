@@ -4,12 +4,11 @@ import { writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parse } from "yaml";
 import { waitFor } from "../../components/pulumi/waiting";
-import { hostArchitecture } from "../../toolchain/kubernetes/architecture";
-import { composeImage, layerOf, writeImageArchive } from "../../toolchain/kubernetes/ociImage";
-import { fileEntry } from "../../toolchain/kubernetes/tar";
-import { kubectlPath, pieceFolder } from "../../toolchain/locate";
+import { writeImageArchive } from "../../toolchain/kubernetes/ociImage";
+import { kubectlPath } from "../../toolchain/locate";
 import { codeBelow } from "../support/docs";
 import { importImages } from "../support/lab/addonImages";
+import { certManagerImages, metricsServerImage, withBuiltChart } from "../support/lab/builtAddons";
 import { cluster, describePart } from "../support/lab/parts";
 import { freePort } from "../support/port";
 
@@ -25,13 +24,6 @@ spec: { secretName: shop, commonName: shop.example.com, issuerRef: { name: own }
 describePart("real add-ons", { hosts: ["m1", "w1"] }, () => {
     const monitoring = (language) => codeBelow("docs/status.md", "Monitor the control plane", language);
     const example = (heading) => parse(codeBelow("docs/addons.md", heading, "yaml")[0]);
-    const built = (...path) => join(pieceFolder("addons"), ...path);
-    const local = (addon) => ({
-        ...addon,
-        chart: built("charts", addon.name),
-        repository: undefined,
-        version: undefined,
-    });
 
     it("are installed in one run, and cert-manager issues a Certificate", async () => {
         await provideImages();
@@ -42,8 +34,8 @@ describePart("real add-ons", { hosts: ["m1", "w1"] }, () => {
         const { manifest: values } = cluster.manifest("values", "livenessProbe: { enabled: false }");
         cluster.up({
             addons: [
-                local(metrics.addons[0]),
-                { ...local(certificates.addons[0]), valuesFiles: [values] },
+                withBuiltChart(metrics.addons[0]),
+                { ...withBuiltChart(certificates.addons[0]), valuesFiles: [values] },
                 { ...cluster.manifest("issuers", issuers), namespace: "shop" },
                 cluster.manifest("reader", reader),
             ],
@@ -85,22 +77,8 @@ describePart("real add-ons", { hosts: ["m1", "w1"] }, () => {
         assert.deepEqual(await waitFor(async () => (await check()) ?? [], 120), []);
     }
 
-    /** Under the names that the charts in the modules have by default. */
     async function provideImages() {
-        const image = async (name, program, ...args) =>
-            composeImage({
-                name,
-                architecture: hostArchitecture(),
-                created: "2026-01-01T00:00:00Z",
-                config: { Entrypoint: [`/${program}`, ...args], User: "1000" },
-                layers: [await layerOf([fileEntry(program, built("bin", program), 0o755)])],
-            });
-        const images = await Promise.all([
-            image("registry.k8s.io/metrics-server/metrics-server:v0.8.1", "metrics-server"),
-            ...["controller", "webhook", "cainjector", "startupapicheck"].map((part) =>
-                image(`quay.io/jetstack/cert-manager-${part}:v0.0.0`, "cert-manager", part),
-            ),
-        ]);
+        const images = await Promise.all([metricsServerImage(), ...certManagerImages()]);
         await writeImageArchive(join(cluster.stack.folder, "images.tar"), images);
         await importImages(
             cluster.lab,

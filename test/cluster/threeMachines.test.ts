@@ -1,32 +1,16 @@
 import { strict as assert } from "node:assert";
-import { spawnSync } from "node:child_process";
-import { copyFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
-import { parse, stringify } from "yaml";
-import { merge } from "../../config/defaults/merge";
-import { hostArchitecture } from "../../toolchain/kubernetes/architecture";
-import { composeImage, layerOf, writeImageArchive } from "../../toolchain/kubernetes/ociImage";
-import { fileEntry } from "../../toolchain/kubernetes/tar";
-import { pieceFolder } from "../../toolchain/locate";
-import { traefik } from "../../toolchain/traefik";
 import { type Request, SteadyClient } from "../support/clients/steadyClient";
-import { codeBelow } from "../support/docs";
-import { importImages } from "../support/lab/addonImages";
-import { testImage } from "../support/lab/testImage";
-import { atVersion, from, to } from "../support/lab/upgradeCluster";
-import { UserCluster } from "../support/lab/userCluster";
+import { eventually, masters, ServingCluster } from "../support/lab/servingCluster";
+import { atVersion, to } from "../support/lab/upgradeCluster";
 
-const page = "docs/serve-an-application.md";
-const masters = ["m1", "m2", "m3"];
-const traefikImage = `docker.io/library/traefik:v${traefik.version}`;
 const exclusion = "node.kubernetes.io/exclude-from-external-load-balancers";
 
 /** No test needs an earlier one, so --grep can choose among them. */
 describe("three machines that serve an application @long", function () {
     this.timeout(1_200_000);
 
-    let cluster: UserCluster;
+    let cluster: ServingCluster;
     let answer: string;
     /** To port 80, and to the application's own NodePort. */
     let throughTraefik: SteadyClient;
@@ -34,10 +18,10 @@ describe("three machines that serve an application @long", function () {
     const file = (name: string) => join(cluster.stack.folder, name);
 
     before(async () => {
-        cluster = new UserCluster("three");
-        await cluster.lab.up(masters);
-        createCluster();
-        await installApplication();
+        cluster = new ServingCluster("three");
+        await cluster.create();
+        // The page's second `forward` includes its first.
+        answer = await cluster.serveHello(cluster.settingsBelow("When a machine fails"));
         const address = cluster.settings.virtualIp.address;
         throughTraefik = new SteadyClient(`http://${address}/`, file("traefik.jsonl"));
         direct = new SteadyClient(`http://${address}:8080/`, file("direct.jsonl"));
@@ -76,7 +60,7 @@ describe("three machines that serve an application @long", function () {
         await losesNoRequest(async () => {
             await cluster.add("w1");
             up({});
-            await provideImages("w1");
+            await cluster.provideImages("w1");
             await traefikAnswersOn("w1");
         });
         // The scheduler prefers the empty node. So the worker is a backend of both ports, and has a replica to lose.
@@ -127,77 +111,6 @@ describe("three machines that serve an application @long", function () {
         );
         assert.equal(cluster.kubectl("get", "nodes", `--selector=${exclusion}`, "--output=name"), "");
     });
-
-    function createCluster(): void {
-        const { ssh, packages: _, containerd, kubeadm, network } = cluster.config([], []);
-        // By default, each host measures all its containers once a second.
-        const plugins = { "io.containerd.cri.v1.runtime": { stats_collect_period: "10s" } };
-        const settings = { ...atVersion(from), kubeadm, network, containerd: merge(containerd, { plugins }) };
-        writeFileSync(file("lab.yaml"), stringify(settings));
-        rmSync(file("Pulumi.yaml"));
-        rmSync(file("index.js"));
-        const flags = `--stack ${cluster.stack.name} --ssh-key ${ssh.privateKeyFile} --settings lab.yaml --yes`;
-        // Lab hosts get warnings, such as for a slow disk.
-        const said = run(
-            codeBelow(page, "Create the cluster", "sh")[0].replace(/^npx .*/, `$& ${flags} || [ $? = 1 ]`),
-        );
-        assert.match(said, /There is no worker, so pods run on the masters/);
-        copyFileSync(ssh.knownHosts as string, file("known_hosts")); // for the worker
-        cluster.change(cluster.writtenSettings());
-    }
-
-    async function installApplication(): Promise<void> {
-        const heading = "Install Traefik and the application";
-        const [copy, apply] = codeBelow(page, heading, "sh");
-        run(copy);
-        // Lab hosts reach no registry.
-        for (const manifest of ["traefik.yaml", "hello.yaml"].map(file)) {
-            writeFileSync(manifest, readFileSync(manifest, "utf8").replace("IfNotPresent", "Never"));
-        }
-        // conda-forge's build uses no library, but is position-independent, and so needs the loader that it names.
-        const program = join(pieceFolder("traefik"), "bin/traefik");
-        const [loader] = /\/lib\w*\/ld-linux[\w.-]+/.exec(readFileSync(program).toString("latin1", 0, 8192));
-        const files = [fileEntry("traefik", program, 0o755), fileEntry(loader.slice(1), loader, 0o755)];
-        const image = composeImage({
-            name: traefikImage,
-            architecture: hostArchitecture(),
-            created: "2026-01-01T00:00:00Z",
-            config: { Entrypoint: ["/traefik"] },
-            layers: [await layerOf(files)],
-        });
-        await writeImageArchive(file("images.tar"), [image]);
-        for (const name of masters) {
-            await provideImages(name);
-        }
-        // The page's second `forward` includes its first.
-        for (const settings of codeBelow(page, heading, "yaml")) {
-            cluster.change(parse(settings));
-        }
-        answer = run(apply);
-    }
-
-    /** The image of the tests has BusyBox, too. */
-    async function provideImages(node: string): Promise<void> {
-        const [, busybox] = /image: (\S+)/.exec(readFileSync(file("hello.yaml"), "utf8"));
-        await cluster.lab.ssh(node, `ctr --namespace k8s.io images tag ${testImage} ${busybox}`);
-        await importImages(cluster.lab, node, cluster.stack.folder, [traefikImage, busybox]);
-    }
-
-    /** Runs commands of the page for the lab's hosts, and returns what they print. */
-    function run(commands: string): string {
-        const script = commands
-            .replaceAll("ops@", "lab@")
-            .replaceAll("192.0.2", cluster.lab.subnet)
-            .replace("pulumi up", "pulumi up --yes --skip-preview");
-        const { status, stdout } = spawnSync("bash", ["--norc", "-ec", `exec 2>&1\n${script}`], {
-            cwd: cluster.stack.folder,
-            env: { ...cluster.stack.environment(), npm_config_offline: "true", no_proxy: "*" },
-            encoding: "utf8",
-            maxBuffer: 1 << 26,
-        });
-        assert.equal(status, 0, `${script}\n${stdout}`);
-        return stdout;
-    }
 
     function up(changes: object): void {
         assert.doesNotMatch(cluster.up(changes), /in vain|It goes on/);
@@ -255,17 +168,5 @@ describe("three machines that serve an application @long", function () {
     function traefikAnswersOn(node: string): Promise<void> {
         const url = `http://${cluster.addressOf(node)}:30080/`;
         return eventually(async () => assert.ok((await fetch(url, { signal: AbortSignal.timeout(2000) })).ok, url));
-    }
-
-    async function eventually(check: () => unknown): Promise<void> {
-        for (const end = Date.now() + 240_000; ; await sleep(1000)) {
-            try {
-                return void (await check());
-            } catch (error) {
-                if (Date.now() > end) {
-                    throw error;
-                }
-            }
-        }
     }
 });

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# share-versions.sh KUBERNETES_VERSION: gives the engine, the plugins, CoreDNS, flannel, crictl, Velero and the tests' cloud
-# controller the dependency versions of that Kubernetes release and of each other, so that Go compiles their common packages
+# share-versions.sh KUBERNETES_VERSION: gives the engine, the plugins, CoreDNS, flannel, crictl, and the programs that tests
+# deploy the dependency versions of that Kubernetes release and of each other, so that Go compiles their common packages
 # once. A person runs it after changing a version, a build never does.
 set -euo pipefail
 
@@ -62,6 +62,7 @@ version=${1:?name the Kubernetes version, for example 1.37.2}
 cd "$(dirname "$0")"
 wrappers=../kubernetes/modules
 shared=$(required "$wrappers/kubernetes-$version" "$not_from_kubernetes")
+follow ../database/module "$shared" github.com/cloudnative-pg/cloudnative-pg/cmd/manager github.com/rancher/local-path-provisioner
 follow engine "$shared"
 shared+=$'\n'$(required engine "$not_from_engine")
 follow bridge "$shared"
