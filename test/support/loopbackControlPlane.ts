@@ -10,7 +10,7 @@ import { freeUrl, LoopbackEtcd, unpackImage } from "./loopbackEtcd";
 /** The bundle's etcd, API server and controller manager, on free ports. It has no nodes. */
 export class LoopbackControlPlane {
     readonly kubeconfig: string;
-    private readonly etcd: LoopbackEtcd;
+    readonly etcd: LoopbackEtcd;
     private readonly processes: ChildProcess[] = [];
 
     constructor(private readonly folder: string) {
