@@ -24,7 +24,7 @@ const benches: Bench[] = [
         run: createAndGrow,
     },
     { name: "status", words: "status of seven hosts, compared with a login to each", run: status },
-    { name: "support", words: "support of 3 and 100 hosts, compared with status", run: support },
+    { name: "support", words: "support and kubeconfig with 3 and 100 hosts, compared with status", run: support },
     { name: "growth", words: "Pulumi's work in a growth, with 2 and 30 workers", run: growth },
     {
         name: "up",

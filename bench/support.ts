@@ -13,28 +13,37 @@ const journal = Array.from(
         `"Volume attached" pod="shop/web-${line}" podUID="${crypto.randomUUID()}"\n`,
 ).join("");
 
-/** Compares `support` with `status`, for a load balancer, a master and a number of workers. */
+/** Compares `support` and `kubeconfig` with `status`, for a load balancer, a master and a number of workers. */
 export async function support(say: Say, { rounds = 3, sizes = [1, 98] }: BenchOptions): Promise<Section> {
     const hosts = await StandInHosts.start();
     const own = new LoopbackStack(hosts);
     const rows: string[][] = [];
-    const timed = (command: string): number => {
+    const timed = (command: string, ...args: string[]): number => {
         const begin = performance.now();
-        const { stdout, stderr } = own.stack.command(command);
-        assert.match(stdout, /^Stack bench|\.tar\.gz$/m, stderr);
+        const { stdout, stderr } = own.stack.command(command, ...args);
+        assert.match(stdout, /^Stack bench|\.(tar\.gz|yaml)$/m, stderr);
         assert.doesNotMatch(stdout + stderr, /does not answer|no login|no report/);
         return performance.now() - begin;
     };
     try {
         hosts.setJournal(journal);
         own.masters = 1;
+        own.settings = { users: [{ name: "on-call", role: "view" }] };
         for (const workers of sizes) {
             own.setWorkers(workers);
             await measured(own.stack, up, writeStateOnce);
             timed("status"); // Node.js fills its cache
-            const times = Array.from({ length: rounds }, () => [timed("support"), timed("status")]);
-            const [ofSupport, ofStatus] = [0, 1].map((side) => times.map((round) => round[side]));
-            rows.push([String(workers + 2), seconds(ofSupport), seconds(ofStatus), ratio(ofSupport, ofStatus)]);
+            const times = Array.from({ length: rounds }, () => [
+                timed("status"),
+                timed("support"),
+                timed("kubeconfig", "on-call"),
+            ]);
+            const [ofStatus, ...others] = [0, 1, 2].map((side) => times.map((round) => round[side]));
+            rows.push([
+                String(workers + 2),
+                seconds(ofStatus),
+                ...others.flatMap((one) => [seconds(one), ratio(one, ofStatus)]),
+            ]);
             say(rows[rows.length - 1].join(", "));
         }
     } finally {
@@ -42,10 +51,10 @@ export async function support(say: Say, { rounds = 3, sizes = [1, 98] }: BenchOp
         hosts.stop();
     }
     return {
-        title: "`support`",
+        title: "`support` and `kubeconfig`",
         date: new Date().toISOString(),
         words: ["One sshd on loopback answers for all hosts. Each sends as many log lines as the size limit allows."],
-        tables: [{ titles: ["hosts", "support", "status", "ratio"], rows }],
+        tables: [{ titles: ["hosts", "status", "support", "ratio", "kubeconfig", "ratio"], rows }],
         pictures: [],
         limits: ["The hosts run no script, so the time to read their logs is not included."],
     };

@@ -161,6 +161,14 @@ export function runCli({ folder, backends }: Launcher = { folder: process.cwd() 
         });
 
     onCluster(
+        "kubeconfig",
+        "Writes the kubeconfig of an entry of the setting users",
+        "Writes it into the folder kubeconfigs, readable only by you, and prints its path (docs/team.md). Needs no host.",
+        1,
+        () => require("./userKubeconfig/main"),
+    ).argument("<name>", "name of the user");
+
+    onCluster(
         "recover",
         "Brings a cluster back after the loss of etcd's quorum, of data, of all masters, or of Pulumi's state",
         "See docs/emergencies.md and docs/snapshots.md.",

@@ -33,6 +33,7 @@ export function inWords(status: ClusterStatus, problems: Map<string, Finding[]>)
         ...supportLines(status),
         ...networkLines(status),
         ...portLines(status),
+        ...renewalLines(status),
         "",
         table(titles, rows),
         ...(systems.length > 0 ? ["", table(systemTitles, systems)] : []),
@@ -72,6 +73,16 @@ export function portLines({ hosts }: ClusterStatus): string[] {
         const nodes = [...active, ...standby.map((name) => `${name} (standby)`)];
         return `Port ${port}: ${someNames(nodes) || "no working backend"}`;
     });
+}
+
+/** Names the last day for a run, if some hosts cannot renew their certificates themselves. */
+function renewalLines({ hosts, needsRunForCertificates }: ClusterStatus): string[] {
+    const waiting = hosts.filter(
+        ({ role, certificatesEnd }) => certificatesEnd && (role === "etcd" || needsRunForCertificates),
+    );
+    const [end] = waiting.map(({ certificatesEnd }) => certificatesEnd).sort();
+    const names = someNames(waiting.map(({ name }) => name));
+    return end ? [`Certificates of ${names}: run 'pulumi up' before ${dateOf(end)}`] : [];
 }
 
 export function partInWords({ state, ready, desired }: NetworkPart): string {

@@ -150,7 +150,7 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string,
             ...profileWarnings(config),
             ...unknownFields(config.kubeadm).map(({ path, words }) => `${path} ${words}`),
             ...restricted.warnings,
-            ...dateWarnings(config),
+            ...dateWarnings({ ...config, users: undefined }),
             ...secretWarnings(),
         ].map(masked),
     };

@@ -7,8 +7,9 @@ import { snapshotKeyResource } from "../../components/etcd/snapshotStore";
 import { ageKey } from "../../components/hostFiles/ageKey";
 import type { Role } from "../../components/hostFiles/hostSettings";
 import type { MachineRecord } from "../../components/machines/machineRecord";
+import type { UserKubeconfig } from "../../components/pki/userKubeconfigs";
 import { revealed } from "../../components/pulumi/markedSecrets";
-import { kinds, stepResource } from "../../components/pulumi/resourceNames";
+import { kinds, kubeconfigsRecord, stepResource } from "../../components/pulumi/resourceNames";
 import type { StoredResource } from "../../components/pulumi/state";
 import type { HostStepName } from "../../components/pulumi/steps";
 import type { Elevation } from "../../components/ssh/sudo";
@@ -55,6 +56,8 @@ export interface ClusterInState {
     labels?: Record<string, LabelPatch>;
     /** What each paused worker lacks, by its name. */
     lacks?: Record<string, string[]>;
+    /** Those of `users`. */
+    kubeconfigs?: UserKubeconfig[];
     adopted?: true;
     isRehearsal?: true;
     /** Set if etcd does not run on the masters, also if the user has set it up. */
@@ -103,6 +106,7 @@ function forCommands(previous: PreviousCluster, state: Record<string, StoredReso
     const hostKeys = [...machines.values()].flatMap((record) => Object.entries(record?.hostKeys ?? {}));
     const labels = labelsOf(previous.addons.map(({ urn }) => state[urn]));
     const bucket = bucketOf(previous);
+    const kubeconfigs = outputs.get(kubeconfigsRecord)?.input as UserKubeconfig[] | undefined;
     return {
         name,
         masters,
@@ -116,6 +120,7 @@ function forCommands(previous: PreviousCluster, state: Record<string, StoredReso
         ...(labels.length > 0 && { labels: Object.fromEntries(labels) }),
         ...(hostKeys.length > 0 && { hostKeys: Object.fromEntries(hostKeys), machines: Object.fromEntries(machines) }),
         ...(key && { snapshotKey: ageKey(Buffer.from(key, "base64")).identity }),
+        ...(kubeconfigs && { kubeconfigs }),
         ...(applied && { applied }),
         ...(newestConfig && { newestConfig }),
         ...(restoreRecordOf(previous)?.rehearsal && { isRehearsal: true }),

@@ -120,7 +120,8 @@ export class Stack {
         return clustersInState(this.pulumi(["stack", "export", "--show-secrets"]));
     }
 
-    private clustersInState(): ClusterInState[] {
+    /** With the logins of the last run. */
+    clustersInState(): ClusterInState[] {
         const all = this.allClusters();
         const chosen = all.filter(({ name }) => name === (this.cluster ?? name));
         if (chosen.length === 0) {

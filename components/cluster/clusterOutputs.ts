@@ -2,7 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { newest } from "../../config/upgradePolicy";
 import { maintainedVersion } from "../hostFiles/maintainCommand";
 import { certificatesEnd } from "../nodes/joiningMaster";
-import { certificateWarnings, type Ends, lastingCertificateWarnings } from "../pki/certificateWarnings";
+import { type Ends, lastingCertificateWarnings } from "../pki/certificateWarnings";
 import { requireNoFailure } from "../pulumi/failedResources";
 import { secretIfAny } from "../pulumi/keepSecret";
 import type { ClusterRecord } from "./clusterRecord";
@@ -14,9 +14,9 @@ import { updateMasters } from "./phases/updateMasters";
 import { leavingNodes } from "./previousCluster";
 import type { Run } from "./run";
 
-/** Returns the earliest expiry of the certificates on each master and etcd member, and warns of those that expire soon. */
+/** Returns the earliest expiry of the certificates on each master and etcd member as the steps have last seen it, and warns of CAs that expire soon. */
 export function watchCertificates(run: Run): pulumi.Output<Ends> {
-    const { certificates, adopted } = run.plan;
+    const { certificates } = run.plan;
     const { pki } = run.of(createKeys);
     const { masters, etcd } = run.of(prepareControlPlane);
     const [joined, { updated }] = [run.of(joinMasters), run.of(updateMasters)];
@@ -26,9 +26,6 @@ export function watchCertificates(run: Run): pulumi.Output<Ends> {
         ),
     );
     const warn = (warning: string) => pulumi.log.warn(warning, run.cluster);
-    pulumi
-        .all([masterEnds, pki.renewalClock.urn])
-        .apply(([ends, clock]) => certificateWarnings(ends, certificates, clock, adopted).forEach(warn));
     pki.lastingEnds.apply((ends) => lastingCertificateWarnings(ends, certificates.warnBeforeDays).forEach(warn));
     return pulumi
         .all([masterEnds, etcd?.certificatesEnd ?? {}])

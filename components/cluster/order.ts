@@ -14,6 +14,7 @@ import { freeLeavingClaims } from "./phases/freeLeavingClaims";
 import { freeLostClaims } from "./phases/freeLostClaims";
 import { grantAccess } from "./phases/grantAccess";
 import { grantAdminGroups } from "./phases/grantAdminGroups";
+import { grantUsers } from "./phases/grantUsers";
 import { guardDeletion } from "./phases/guardDeletion";
 import { guardMissingData } from "./phases/guardMissingData";
 import { initializeCluster } from "./phases/initializeCluster";
@@ -28,6 +29,7 @@ import { publishCaBundle } from "./phases/publishCaBundle";
 import { recordChanges } from "./phases/recordChanges";
 import { recordCompletion } from "./phases/recordCompletion";
 import { recordRollbacks } from "./phases/recordRollbacks";
+import { recordUsers } from "./phases/recordUsers";
 import { refusePartialRollback } from "./phases/refusePartialRollback";
 import { rehearseRollback } from "./phases/rehearseRollback";
 import { requireReachableHosts } from "./phases/requireReachableHosts";
@@ -54,6 +56,7 @@ const beforeSteps: Task[] = [refusePartialRollback, requireReachableHosts, uncor
 const preparation: Phase[] = [
     recordChanges,
     createKeys,
+    recordUsers,
     prepareControlPlane,
     initializeCluster,
     forgetLostNodes,
@@ -88,6 +91,7 @@ const completion: Phase[] = [
     upgradeContainerd,
     changeTaints,
     installAddons,
+    grantUsers,
     patchHosts,
     finishRecovery,
     guardDeletion,

@@ -133,7 +133,12 @@ export class EtcdMember extends pulumi.ComponentResource {
         ) => {
             const issued = new IssuedCertificate(
                 `${cluster}-${host.name}-etcd-${file}`,
-                { ca, ...args, validityHours: validityDays * 24, renewalHours: renewalDays * 24 },
+                {
+                    ca,
+                    ...args,
+                    validityHours: validityDays * 24,
+                    renewalHours: Math.max(renewalDays * 24, validityDays * 12),
+                },
                 { parent: this },
             );
             return pulumi.all([issued.certificate, issued.privateKey]).apply(([certificate, privateKey]) => [

@@ -15,6 +15,7 @@ import { bindPortOf, splitHostAndPort } from "../../config/schema/formats";
 import { nodeAddress } from "../../config/schema/nodeAddress";
 import { poolOf } from "../../config/schema/pool";
 import { rollBackFrom } from "../../config/upgradePolicy";
+import { renewalSeconds } from "../../config/validation/certificateValidity";
 import type { Role } from "../pulumi/steps";
 import type { DeliveredFile } from "./delivery";
 import { registryCaSettings } from "./registryCas";
@@ -46,6 +47,7 @@ export function hostSettings(name: string, role: Role, cluster: ClusterPlan, nod
         ...proxySettings(plan),
         ...(role === "worker" ? {} : { ETCD: plan.etcd.topology === "stacked" ? "stacked" : "external" }),
         ...(role === "master" ? { API_SERVER_PORT: String(bindPortOf(plan)) } : {}),
+        ...(role === "master" && !plan.pki.external ? { RENEWAL_SECONDS: String(renewalSeconds(plan)) } : {}),
         ...(role === "master" && plan.etcd.topology === "stacked" ? snapshotSettings(plan) : {}),
         ...(role === "master" || node?.reset ? { RETAIN_DATA_DAYS: String(plan.retainDataDays) } : {}),
         ...(role === "load-balancer" ? {} : { RESET: node?.reset ? "yes" : "no", ...nodeSettings(plan, ignored) }),

@@ -80,6 +80,8 @@ export interface HostStatus {
     loadBalancer?: LoadBalancerStatus;
     /** The earliest expiry of a certificate of the control plane: RFC 3339. */
     certificatesEnd?: string;
+    /** How long before that it renews them by itself; undefined if only `pulumi up` can. */
+    renewalSeconds?: number;
     paused?: PauseStatus;
     /** Set if its pods have no network, because its Node was created again. */
     hasFormerPodNetwork?: true;
@@ -285,6 +287,7 @@ function hostStatusOf(
             },
         }),
         ...(facts["certificates-end"] && { certificatesEnd: dateOf(facts["certificates-end"]) }),
+        ...(facts["renewal-seconds"] && { renewalSeconds: Number(facts["renewal-seconds"]) }),
         ...(hasFormerPodNetwork && { hasFormerPodNetwork: true }),
         ...(addon === "cilium" &&
             node &&

@@ -18,7 +18,7 @@ import { type PauseStatus, pauseProblems } from "./pausedHosts";
 import { healthyMembers, lacksNode, repairOf } from "./repairs";
 import { kubeletCertificateProblems, restartingUnits, stoppedUnits } from "./unitProblems";
 
-/** Days before the expiry of a certificate. Pulumi renews the masters' certificates earlier, if `pulumi up` runs. */
+/** Days before the expiry of a certificate. The masters and `pulumi up` renew theirs earlier. */
 const notice = { certificates: 30, cas: 180 };
 const makeRoom = `run '${commandLine("defragment")}', or raise quota-backend-bytes: docs/snapshots.md#etcds-size`;
 const day = 86_400_000;
@@ -192,6 +192,8 @@ function reportedProblems(host: HostStatus, status: ClusterStatus, now: number):
         return ofMembership;
     }
     const repair = runRepair(status, name);
+    // Short-lived certificates are no cause for concern until their renewal is overdue.
+    const days = Math.min(notice.certificates, ((host.renewalSeconds ?? Number.POSITIVE_INFINITY) * 1000) / 2 / day);
     return [
         ...faults.map(({ words, advice }) => red(words, advice)),
         ...stoppedUnits(host, status),
@@ -238,7 +240,7 @@ function reportedProblems(host: HostStatus, status: ClusterStatus, now: number):
             ? [...backendProblems(loadBalancer, status), ...forwardingProblems(host, loadBalancer, status)]
             : []),
         ...portProblems(loadBalancer?.ports),
-        ...expiry("a certificate", certificatesEnd, notice.certificates, now, "run 'pulumi up'"),
+        ...expiry("a certificate", certificatesEnd, days, now, "run 'pulumi up'"),
         ...host.differences.map((one) => yellow(differenceInWords(one), adviceOn.changeByHand(one, name, status))),
         ...(reboot
             ? [

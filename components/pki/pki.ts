@@ -6,6 +6,7 @@ import type { DeliveredFile } from "../hostFiles/delivery";
 import { signingCaFile } from "../hostFiles/kubeadmConfiguration";
 import { withClientAccess } from "../hostFiles/kubeconfig";
 import { renderOidcKubeconfig } from "../hostFiles/oidcKubeconfig";
+import type { Login } from "../hostFiles/userBindings";
 import { pkiType } from "../pulumi/clusterTypes";
 import { secretIfAny } from "../pulumi/keepSecret";
 import { parsedOr, placeholder } from "../pulumi/mocks";
@@ -19,6 +20,7 @@ import type { CaPair, ImportedPki, PkiImport, PkiSource, TokenKey } from "./pkiS
 import { lostEtcdKey, type RecoveredPki } from "./recovered";
 import { RenewalClock } from "./renewalTrigger";
 import { caFiles, StepIdentities } from "./stepIdentities";
+import { type UserKubeconfig, userKubeconfigs } from "./userKubeconfigs";
 
 const folder = "/etc/kubernetes/pki";
 
@@ -60,6 +62,8 @@ export class Pki extends pulumi.ComponentResource {
 
     private readonly plan: ClusterPlan;
     private readonly kubernetesCa: CaPair;
+    /** In a rotation, it is the new one from the first phase on. So users need a new kubeconfig only once. */
+    private readonly caOfUsers: CaPair;
     private readonly tokenKey: pulumi.Output<string>;
     private readonly admin: ClientCertificate;
 
@@ -73,6 +77,7 @@ export class Pki extends pulumi.ComponentResource {
         const source = presentPki(name, args.plan, args.importFrom, child, args.recovered);
         this.plan = args.plan;
         this.kubernetesCa = source.kubernetesCa;
+        this.caOfUsers = source.nextKubernetesCa ?? source.kubernetesCa;
         this.tokenKey = source.serviceAccount.publicKey;
         this.etcdCa = source.etcdCa;
         this.etcdClient = etcdClient(
@@ -156,6 +161,17 @@ export class Pki extends pulumi.ComponentResource {
     /** Kubeconfig of the cluster's administrator, a secret. It is saved on no host. */
     adminKubeconfig(endpoint: string): pulumi.Output<string> {
         return this.admin.kubeconfig(endpoint).apply((text) => withClientAccess(text, this.plan.clientAccess));
+    }
+
+    /** The kubeconfigs of `users`, a secret. */
+    userKubeconfigs(logins: pulumi.Output<Login[]>): pulumi.Output<UserKubeconfig[]> {
+        const { certificate, privateKey } = this.caOfUsers;
+        const ca = { certificate, privateKey: privateKey as pulumi.Output<string>, trusted: this.kubernetesCa.trusted };
+        return pulumi.secret(
+            pulumi
+                .all([logins, ca])
+                .apply(([all, known]) => parsedOr([], () => userKubeconfigs(all, known, this.plan))),
+        );
     }
 
     /** Kubeconfig for the people of `oidc`; undefined without an issuer. */

@@ -38,7 +38,9 @@ export function presentPki(
         return present;
     }
     const next = madePki(name, generation + 1, plan, opts);
-    return rotate === "trust" ? trusting(present, next) : trusting(next, present);
+    return rotate === "trust"
+        ? { ...trusting(present, next), nextKubernetesCa: next.kubernetesCa }
+        : trusting(next, present);
 }
 
 /** Signs with the first PKI, and trusts both. */

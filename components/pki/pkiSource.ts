@@ -59,6 +59,8 @@ export interface TokenKey {
 /** The PKI that all masters share. */
 export interface PkiSource {
     kubernetesCa: CaPair;
+    /** The CA that is going to replace it, while that is only trusted. */
+    nextKubernetesCa?: CaPair;
     /** Undefined if etcd is user-provided. */
     etcdCa?: CaPair;
     frontProxyCa: CaPair;

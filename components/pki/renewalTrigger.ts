@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
 import type { ClusterPlan } from "../../config/clusterPlan";
-import { validityHours } from "../../config/validation/certificateValidity";
+import { renewalHours, validityHours } from "../../config/validation/certificateValidity";
 
 /**
  * Determines when the certificates that kubeadm makes on masters are due for renewal. It is a certificate that nothing
@@ -12,7 +12,6 @@ import { validityHours } from "../../config/validation/certificateValidity";
 export class RenewalClock {
     /** Certificates that are made from now on are valid at least until then: RFC 3339. */
     readonly until: pulumi.Output<string>;
-    readonly urn: pulumi.Output<string>;
 
     /** @param earlier end of the clock of a lost state. It counts until it is due, or until this one is replaced. */
     constructor(
@@ -29,20 +28,19 @@ export class RenewalClock {
                 subject: { commonName: "when certificates are renewed" },
                 allowedUses: [],
                 validityPeriodHours: validityHours(plan),
-                earlyRenewalHours: plan.certificates.renewBeforeDays * 24,
+                earlyRenewalHours: renewalHours(plan),
             },
             // The key has no effect: a different one does not make certificates due.
             { ...opts, ignoreChanges: ["privateKeyPem"] },
         );
         this.until = clock.validityEndTime;
-        this.urn = clock.urn;
         if (earlier) {
             const first = new pulumi.Stash(
                 `${name}-first`,
                 { input: this.until },
                 { ...opts, ignoreChanges: ["input"] },
             );
-            const isDue = Date.parse(earlier) - Date.now() < plan.certificates.renewBeforeDays * 24 * 3_600_000;
+            const isDue = Date.parse(earlier) - Date.now() < renewalHours(plan) * 3_600_000;
             this.until = pulumi
                 .all([this.until, first.output])
                 .apply(([end, firstEnd]) =>

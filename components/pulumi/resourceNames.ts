@@ -33,6 +33,9 @@ export const attemptSuffix = "-attempt";
 /** Ends the name of a step's record. */
 export const undoSuffix = "-undo";
 
+/** Ends the name of the record with the kubeconfigs of `users`. */
+export const kubeconfigsRecord = "user-kubeconfigs";
+
 /** Precedes the name of a step, in that of the record which shows whether `--exclude` matches it. No cluster has such a name. */
 export const probePrefix = "unreachable::";
 

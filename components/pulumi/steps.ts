@@ -136,6 +136,8 @@ export const clusterSteps = {
     access: { on: masters, create: "grant-access", update: "grant-access" },
     /** Gives new `oidc[].adminGroups` their rights. */
     "admin-groups": { on: masters, create: "grant-access", update: "grant-access" },
+    /** Gives the logins of `users` their rights. `access` takes those of former ones away. */
+    "user-bindings": { on: masters, create: "grant-users", update: "grant-users" },
     /** Updates CoreDNS and kube-proxy. */
     "kubeadm-addons": { on: masters, update: "follow-addons" },
     "pki-spread-trust": { on: masters, create: "spread-trust", update: "spread-trust" },

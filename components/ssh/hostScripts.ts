@@ -117,6 +117,7 @@ export function allScripts(): string[] {
         "health-check",
         "check-load-balancer",
         "go-back",
+        "shutdown",
         ...paths.filter((path) => path.endsWith(".sh")).sort(),
     ];
 }
@@ -140,7 +141,13 @@ export function workerScripts(packages: ClusterPlan["packages"]["source"]): stri
 function findWorkerScripts(packages: ClusterPlan["packages"]["source"]): string[] {
     const source = `lib/packages/kubernetes-${packages === "bundle" ? "bundle" : "repositories"}.sh`;
     const steps = [...onWorkers, ...scriptsOn("worker")].map((step) => `steps/${step}.sh`);
-    return withLibraries(["step", source, ...steps, ...allScripts().filter((path) => path.startsWith("migrations/"))]);
+    return withLibraries([
+        "step",
+        "shutdown",
+        source,
+        ...steps,
+        ...allScripts().filter((path) => path.startsWith("migrations/")),
+    ]);
 }
 
 /** Adds the libraries that these scripts always read. Indented lines are skipped: they are conditional. */

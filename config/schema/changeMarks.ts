@@ -47,6 +47,7 @@ const marked: Record<ChangeMark, string[]> = {
         "anonymousRequests",
         ...below(["oidc[]"], "issuer", "audiences", "caFile", "usernameClaim", "groupsClaim", "prefix"),
         ...below(["oidc[]"], "requiredClaims", "adminGroups", "scopes"),
+        ...below(["users[]"], "name", "role", "namespaces", "until"),
         "audit",
         ...below(["packages"], "source", "containerdVersion", "url", "sha256", "extra"),
         "swap",

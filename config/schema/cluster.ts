@@ -22,6 +22,7 @@ import { pool } from "./pool";
 import { proxy } from "./proxy";
 import { snapshots } from "./snapshots";
 import { upgrade } from "./upgrade";
+import { user } from "./users";
 
 /**
  * Schema of a cluster's configuration. The types, the validation, the JSON Schema for editors and the table in
@@ -175,6 +176,11 @@ export const clusterConfig = z.strictObject({
             "Anonymous requests that API servers answer: `all` that RBAC allows, or only `health` checks. Default: `all`.",
         )
         .meta({ examples: ["health"] }),
+    users: z
+        .array(user)
+        .optional()
+        .describe("People and jobs with their own kubeconfig. Deleting an entry revokes it (docs/team.md).")
+        .meta({ examples: [[{ name: "on-call", role: "view" }]] }),
     oidc: z
         .array(oidcIssuer)
         .optional()

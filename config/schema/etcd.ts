@@ -59,7 +59,7 @@ export const etcd = z.discriminatedUnion("topology", [
                     .max(3650)
                     .default(60)
                     .describe(
-                        "`pulumi up` renews members' certificates this many days before they expire, one member at a time.",
+                        "`pulumi up` renews members' certificates in the second half of their validity, or this many days before they expire if that is earlier.",
                     ),
             })
             .prefault({})

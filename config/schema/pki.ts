@@ -41,13 +41,11 @@ export const certificates = z.strictObject({
         .min(0)
         .default(30)
         .describe(
-            "`pulumi up` renews the certificates that kubeadm issued on masters this many days before they expire.",
+            "`pulumi up` renews its own credentials and the masters' certificates this many days before they expire, and in the second half of their validity if only it can sign them.",
         ),
     warnBeforeDays: z
         .int()
         .min(0)
         .default(60)
-        .describe(
-            "`pulumi up` and `pulumi preview` warn this many days before the certificate of a master or of a CA expires.",
-        ),
+        .describe("`pulumi up` and `pulumi preview` warn this many days before the certificate of a CA expires."),
 });

@@ -13,6 +13,17 @@ export function validityHours(config: Pick<CompleteClusterConfig, "kubeadm">): n
     return Math.floor(exactValidityHours(config));
 }
 
+/** Returns how long before their expiry a master renews its certificates by itself: the last third of their validity. */
+export function renewalSeconds(config: Pick<CompleteClusterConfig, "kubeadm">): number {
+    return Math.round((exactValidityHours(config) * 3600) / 3);
+}
+
+/** Returns how long before their expiry a run renews them. What only a run can sign is due in the second half of its validity. */
+export function renewalHours(config: Pick<CompleteClusterConfig, "kubeadm" | "pki" | "certificates">): number {
+    const needsRun = config.pki.external || config.kubeadm.kubeletConfiguration.serverTLSBootstrap;
+    return Math.max(config.certificates.renewBeforeDays * 24, needsRun ? Math.floor(validityHours(config) / 2) : 0);
+}
+
 /** Returns for how many hours the cluster signs kubelets' certificates: a year, or cluster-signing-duration. */
 export function signingHours({ kubeadm }: Pick<CompleteClusterConfig, "kubeadm">): number {
     const given = kubeadm.clusterConfiguration.controllerManager?.extraArgs ?? [];

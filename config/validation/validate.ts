@@ -40,6 +40,7 @@ import { servingMistakes } from "./servingCertificates";
 import { pathsAtOrAbove, sayPath } from "./settingPath";
 import { type SshRoutes, withSshConfig } from "./sshConfig";
 import { taintMistakes } from "./taints";
+import { userMistakes } from "./users";
 
 const root = "cluster";
 
@@ -124,6 +125,7 @@ function comparisons(config: CompleteClusterConfig, count: number | undefined): 
         ...revokedMistakes(config),
         ...anonymousMistakes(config),
         ...oidcMistakes(config),
+        ...userMistakes(config),
         ...servingMistakes(config),
         ...externalCaMistakes(config),
         ...encryptionMistakes(config),

@@ -19,6 +19,7 @@ export STEP_LIB=$here/../lib STEP_NAME=status STEP_LOG=$here/log
 unset {http,https,all,no}_proxy {HTTP,HTTPS,ALL,NO}_PROXY
 . /dev/stdin
 export ETCD=${ETCD:-external}
+. "$STEP_LIB/certificates/renewal-timer.sh"
 . "$STEP_LIB/certificates/renewal.sh"
 . "$STEP_LIB/control-plane/recorded-files.sh"
 . "$STEP_LIB/core/finding.sh"
@@ -89,6 +90,7 @@ tell_units() {
   if [ "$ROLE" = load-balancer ]; then units=(kubeadm-ha-load-balancer kubeadm-ha-health-check ${VIRTUAL_IP:+kubeadm-ha-virtual-ip}); fi
   if [ "$ROLE" = load-balancer ] && has_forward_service; then units+=("$forward_service"); fi
   if [ "${SNAPSHOTS_KEPT:-0}" != 0 ]; then units+=(kubeadm-ha-snapshot.timer); fi
+  if [ "$ROLE" = master ] && should_have_renewal_timer; then units+=(kubeadm-ha-renewal.timer); fi
   shown=$(timeout 10 systemctl show --property=Id,ActiveState,SubState,UnitFileState,NRestarts "${units[@]}" 2>"$STEP_LOG") || {
     trouble "systemd does not tell which services run$(last_words)" "see 'systemctl status' and 'dmesg' on this host"
     return
@@ -257,6 +259,12 @@ tell_certificates() {
   local ca
   fact certificates-end "$(first_end)"
   fact cas-end "$(for ca in /etc/kubernetes/pki/{ca,front-proxy-ca,etcd/ca}.crt; do [ ! -e "$ca" ] || end_of "$ca" "$(<"$ca")"; done | sort -n | sed -n 1p)"
+  should_have_renewal_timer || return 0
+  fact renewal-seconds "${RENEWAL_SECONDS:-}"
+  # A run may have renewed them since.
+  if [ -s "$renewal_failure" ] && (timer_has_work) 2>>"$STEP_LOG"; then
+    trouble "its certificates could not be renewed: $(<"$renewal_failure")" "fix that, and it tries again within an hour; /var/log/kubeadm-ha/renew.log on this host has more"
+  fi
 }
 
 tell_cluster() {

@@ -1,11 +1,12 @@
 # grant-access [groups]: runs on a master before any node changes. Applies the cluster's RBAC rules (components/hostFiles/accessRules.ts)
-# from stdin, and changes the cluster's endpoint if the configuration has another one. Prints "withheld=TIME" if groups of
+# from stdin, revokes former `users`, and changes the cluster's endpoint if the configuration has another one. Prints "withheld=TIME" if groups of
 # `oidc[].adminGroups` lack their rights. They get those with "groups", after all masters have their settings.
 set -euo pipefail
 . "$STEP_LIB/control-plane/admin-groups.sh"
 . "$STEP_LIB/control-plane/endpoint.sh"
 . "$STEP_LIB/control-plane/node-restriction.sh"
 . "$STEP_LIB/control-plane/settings.sh"
+. "$STEP_LIB/control-plane/user-bindings.sh"
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/wait.sh"
@@ -59,6 +60,15 @@ apply_rules() {
   run kube --request-timeout=30s apply --validate=false --filename "$rules" || die "the cluster's access rules could not be written"
 }
 
+# Prints "unbound=TIME" if some of the remaining users lack their rights.
+follow_logins() {
+  local kept=/run/kubeadm-ha/kept-bindings present
+  revoke_logins kube "$(paste -sd , "$kept" 2>/dev/null)" || die "the rights of former users could not be removed"
+  [ -e "$kept" ] || return 0
+  present=$(kube --request-timeout=30s get "$binding_kinds" --all-namespaces --selector "$login_label" --output name 2>>"$STEP_LOG") || true
+  [ "$(grep -c . <<<"$present")" = "$(wc -l <"$kept")" ] || echo "unbound=$(date +%s)"
+}
+
 trap 'rm -f "$rules" "$client_pem" && remove_stand_in && remove_identity' EXIT
 receive_files
 wait_for_api_server "$(step_kubeconfig)"
@@ -70,6 +80,7 @@ if [ "${1:-}" = groups ]; then
   say "the groups of adminGroups have their rights"
   exit 0
 fi
+follow_logins
 require_node_restriction
 groups=$(granted_groups)
 apply_rules "$groups"

@@ -4,6 +4,7 @@
 #         https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/install-kubeadm/
 set -euo pipefail
 . "$STEP_LIB/certificates/ca-rotation.sh"
+. "$STEP_LIB/certificates/renewal-timer.sh"
 . "$STEP_LIB/core/cluster-id.sh"
 . "$STEP_LIB/core/edits.sh"
 . "$STEP_LIB/core/receive.sh"
@@ -30,6 +31,7 @@ set -euo pipefail
 . "$STEP_LIB/system/selinux.sh"
 
 readonly host_conf=/etc/kubeadm-ha/host.conf
+own_units=()
 
 # Settings cannot change where an existing cluster runs its etcd: the data is there.
 refuse_topology_change() {
@@ -54,12 +56,19 @@ set_up_kernel() {
 set_up_services() {
   local services=(containerd kubelet)
   forget_lost_networks_at_start
-  if [ "$ROLE" = master ]; then
-    end_api_server_before_etcd
-    services+=(kubeadm-ha-shutdown)
+  if [ "$ROLE" = etcd ]; then
+    remove_shutdown_service # a wiped host may have been a node
   else
-    end_together_again # a wiped host may have been a master
+    write_shutdown_service
+    own_units+=(kubeadm-ha-shutdown)
   fi
+  if [ -n "${RENEWAL_SECONDS:-}" ]; then
+    write_renewal_timer
+    own_units+=(kubeadm-ha-renewal.timer)
+  else
+    remove_renewal_timer
+  fi
+  services+=("${own_units[@]}")
   if [ "${SNAPSHOTS_KEPT:-0}" = 0 ]; then
     run systemctl enable "${services[@]}"
     unschedule_snapshots
@@ -198,7 +207,7 @@ install_node() {
     finish_installation
     unpin_former_images
   fi
-  if [ "$ROLE" = master ]; then run systemctl start kubeadm-ha-shutdown; fi
+  [ "${#own_units[@]}" = 0 ] || run systemctl start "${own_units[@]}"
 }
 
 receive_file # the cluster's CA

@@ -9,6 +9,7 @@
 # there is one.
 set -euo pipefail
 . /etc/kubeadm-ha/host.conf
+. "$STEP_LIB/certificates/renewal-timer.sh"
 . "$STEP_LIB/control-plane/backup-manifests.sh"
 . "$STEP_LIB/control-plane/recorded-files.sh"
 . "$STEP_LIB/control-plane/registration.sh"
@@ -176,6 +177,7 @@ else
   restore_service kubelet "$(chosen_settings "$of_kubelet")"
 fi
 if [ "${SNAPSHOTS_KEPT:-0}" != 0 ]; then restore_service kubeadm-ha-snapshot.timer ''; fi
+if should_have_renewal_timer; then restore_service kubeadm-ha-renewal.timer ''; fi
 if [ "$ROLE" != etcd ]; then replace_old_identity; fi
 if [ -n "$pod_files" ]; then restore_static_pods; fi
 verify_kubelet || refuse_failed_kubelet

@@ -1,6 +1,7 @@
 # reset: removes the cluster from this host and keeps packages and runtime, so that it can join again.
 # Source: https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-reset/
 set -euo pipefail
+. "$STEP_LIB/certificates/renewal-timer.sh"
 . "$STEP_LIB/core/cluster-id.sh"
 . "$STEP_LIB/core/edits.sh"
 . "$STEP_LIB/core/say.sh"
@@ -33,7 +34,8 @@ else
   remove_network_manager_settings
   remove_registry_cas
 fi
-end_together_again
+remove_shutdown_service
+remove_renewal_timer
 remove_swap_drop_in # after a boot, a kubelet without a cluster starts again and again
 unschedule_snapshots
 rm -f /etc/kubeadm-ha/snapshot-store.conf{,.new}

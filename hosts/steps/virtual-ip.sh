@@ -76,17 +76,18 @@ mv -f "$keepalived_conf.new" "$keepalived_conf"
 write_unit kubeadm-ha-virtual-ip <<UNIT
 [Unit]
 Description=Virtual IP address of the load balancers (kubeadm-ha)
-After=network-online.target
+After=network-online.target kubeadm-ha-load-balancer-forward.service
 Before=kubeadm-ha-load-balancer.service
 Wants=network-online.target
 StartLimitIntervalSec=0
 
 [Service]
 Type=notify
-Environment=STEP_LIB=/usr/local/lib/kubeadm-ha/lib
+Environment=STEP_LIB=/usr/local/lib/kubeadm-ha/lib STEP_NAME=virtual-ip STEP_LOG=/dev/null
 ExecStartPre=/bin/bash -c '. \$STEP_LIB/load-balancer/virtual-ip.sh && wait_while_other_has_address $address $port $device'
 ExecStart=/usr/sbin/keepalived --dont-fork --vrrp --use-file=$keepalived_conf --pid=/run/kubeadm-ha-virtual-ip.pid --vrrp_pid=/run/kubeadm-ha-virtual-ip-vrrp.pid
 ExecReload=/bin/kill -HUP \$MAINPID
+ExecStop=/bin/bash -c '. \$STEP_LIB/load-balancer/hand-over.sh && finish_requests_at_shutdown $address $port'
 TimeoutStartSec=infinity
 Restart=always
 RestartSec=1

@@ -65,12 +65,9 @@ describePart("changing settings of an existing cluster", { application: true }, 
     });
 
     it("warns about expiring certificates as early as configured", () => {
-        cluster.change({ certificates: { warnBeforeDays: 400 } });
+        cluster.change({ certificates: { warnBeforeDays: 4000 } });
         assert.deepEqual(cluster.stack.plan(), []);
-        assert.match(
-            cluster.stack.planAsDiff(),
-            /warning: m1: the first of its certificates expires at 20.*Z \(in 36\d days\); 'pulumi up' renews them in the last 30/,
-        );
+        assert.match(cluster.stack.planAsDiff(), /warning: the CA of Kubernetes expires at 20.*Z \(in 36\d\d days\)/);
     });
 
     it("applies changes in a file that an argument refers to", async () => {

@@ -32,7 +32,7 @@ describe("CI check of plans from the real engine", function () {
     }
 
     it("detects private keys in a text", () => {
-        // Keys of the administrator, the PKI (four) and the SSH login. Most of them appear in several formats.
+        // Keys of the administrator and the PKI. Most of them appear in several formats.
         assert.ok(keys.length > 2 * 6, `${keys.length} keys`);
         assert.equal(keysShownIn(state, keys).length, keys.length + 2);
     });

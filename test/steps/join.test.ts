@@ -8,8 +8,8 @@ describeChange("prepare: a new host", {
     steps: onStacked("w1", "prepare"),
     hasOutage: true,
     check(cluster) {
-        assert.deepEqual(cluster.list("enabled"), ["w1.containerd", "w1.kubelet"]);
-        assert.deepEqual(cluster.list("services"), ["w1.containerd"]);
+        assert.deepEqual(cluster.list("enabled"), ["w1.containerd", "w1.kubeadm-ha-shutdown", "w1.kubelet"]);
+        assert.deepEqual(cluster.list("services"), ["w1.containerd", "w1.kubeadm-ha-shutdown"]);
         assert.match(cluster.shell("w1", "kubelet --version"), /^Kubernetes v/);
     },
 });

@@ -1,4 +1,5 @@
 import { type ClusterPlan, listedNames } from "../../../config/clusterPlan";
+import { commandLine } from "../../../config/commandLine";
 import { masked, maskedValue } from "../../../config/validation/secrets";
 import { maintainedVersion } from "../../hostFiles/maintainCommand";
 import { isBooting, type MachineFacts, nextRecord } from "../../machines/machineRecord";
@@ -73,6 +74,7 @@ export function changesInWords(plan: ClusterPlan, previous: PreviousCluster, wor
         changesOf(masters[0].name).some((one) => one.endsWith(rolling) || one === ofEtcdMembers);
     const lines = phrases(
         rotation,
+        rotation && usersInRotation(plan),
         renewsCertificates && "The masters' certificates are due for renewal.",
         ...[...groups].map(([words, all]) => words && `${all.length > 1 ? "Each of " : ""}${someNames(all)} ${words}.`),
         stopsApi && "A cluster with one master has no API while that restarts.",
@@ -179,6 +181,15 @@ function portChanges({ step, update, formerUpdate }: Step): string[] {
         ...[...next].filter((port) => !old.has(port)).map((port) => `opens port ${maskedValue(port)}`),
         ...[...old].filter((port) => !next.has(port)).map((port) => `closes port ${maskedValue(port)}`),
     ];
+}
+
+function usersInRotation({ users = [], pki }: ClusterPlan): string | false {
+    const names = users.map(({ name }) => name).join(", ");
+    const words = {
+        trust: `After this run, make the kubeconfigs of ${names} again with '${commandLine("kubeconfig", "NAME")}'. The present ones stop working in phase 2.`,
+        sign: `The kubeconfigs of ${names} stop working unless they were made after phase 1.`,
+    };
+    return users.length > 0 && pki.rotate !== undefined && words[pki.rotate];
 }
 
 /** After a run that has stopped, some nodes have its phase, and others still have the one before. */

@@ -16,6 +16,8 @@ readonly lib_renewal=1
 # kubeadm's configuration for this master, and the date until which its certificates must be valid: by then the next
 # renewal is due.
 readonly kubeadm_configuration=/etc/kubeadm-ha/kubeadm.yaml certificates_until=/etc/kubeadm-ha/certificates-until
+# Of the timer. The first exists until the control plane has read the new files. The second has the reason of the last failure.
+readonly renewing_marker=/var/lib/kubeadm-ha/renewing renewal_failure=/var/lib/kubeadm-ha/renewal-failure
 
 # Prints when each certificate expires, in seconds since 1970, one per line. Leaves out the client certificate for an
 # external etcd, which kubeadm does not issue, and kubeconfigs without a certificate.
@@ -52,6 +54,27 @@ end_too_soon() {
   local end
   end=$(first_end) || exit 1
   [ "$end" -lt "$(date --date "$(<"$certificates_until")" +%s)" ]
+}
+
+# ends_within SECONDS
+ends_within() {
+  local end
+  end=$(first_end) || exit 1
+  [ "$end" -lt $(($(date +%s) + $1)) ]
+}
+
+# Whoever disables kubelet stops the control plane on purpose, and so does a restore that has begun in the last day.
+timer_has_work() {
+  has_joined && [ -n "${RENEWAL_SECONDS:-}" ] && [ "$(systemctl is-enabled kubelet)" = enabled ] || return 1
+  [ -z "$(find /var/lib/kubeadm-ha/{restoring,kept-settings} -maxdepth 0 -mtime 0 2>/dev/null)" ] || return 1
+  [ -e "$renewing_marker" ] || is_renewal_urgent || ! kubelet_certificate_valid || { ! may_be_in_run && ends_within "$RENEWAL_SECONDS"; }
+}
+
+is_renewal_urgent() { ends_within $((RENEWAL_SECONDS / 2)); }
+
+# A run needs the API server, and its preview has announced no restart. Its end is not known here.
+may_be_in_run() {
+  [[ -e /var/lib/kubeadm-ha/maintenance || -n $(find /var/log/kubeadm-ha/{prepare,maintain}.log -mmin -180 2>/dev/null) ]]
 }
 
 renew_certificates() {

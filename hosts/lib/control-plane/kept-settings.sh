@@ -4,6 +4,7 @@
 
 [[ -v lib_kept_settings ]] && return
 readonly lib_kept_settings=1
+. "$STEP_LIB/control-plane/user-bindings.sh"
 . "$STEP_LIB/core/disk.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/wait.sh"
@@ -23,7 +24,8 @@ keep_settings() {
   local new=$kept_settings.new
   rm -rf "$new"
   (umask 077 && mkdir -p "$new")
-  { present_objects >"$new/objects.yaml" 2>>"$STEP_LOG" && list_nodes >"$new/nodes" && list_volumes >"$new/volumes" && list_former_endpoints >"$new/former-endpoints"; } \
+  { present_objects >"$new/objects.yaml" 2>>"$STEP_LOG" && objects "$binding_kinds" --all-namespaces --selector "$login_label" >"$new/users.yaml" \
+    && list_nodes >"$new/nodes" && list_volumes >"$new/volumes" && list_former_endpoints >"$new/former-endpoints"; } \
     || die "the API server does not answer, so the cluster's present settings cannot be saved" "$(repair_this_host kube-apiserver)"
   if [ "$1" = yes ] && [ -s "$kept_settings/nodes" ]; then sort --unique --output "$new/nodes" "$new/nodes" "$kept_settings/nodes"; fi
   : >"$new/complete"
@@ -58,14 +60,19 @@ list_former_endpoints() { on_this_api_server get namespace kube-system --output 
 write_settings() {
   local former
   former=$(<"$kept_settings/former-endpoints")
-  run on_this_api_server apply --validate=false --server-side --force-conflicts --field-manager kubeadm-ha --filename "$kept_settings/objects.yaml" \
+  revoke_logins on_this_api_server && apply_kept objects.yaml \
     && { [ -z "$former" ] || run on_this_api_server annotate namespace kube-system --overwrite "kubeadm-ha/former-endpoints=$former"; }
 }
+
+apply_kept() { run on_this_api_server apply --validate=false --server-side --force-conflicts --field-manager kubeadm-ha --filename "$kept_settings/$1"; }
 
 # put_back_settings SNAPSHOT
 put_back_settings() {
   waiting_until "the API server has stored the cluster's settings" within 60 write_settings \
     || die "the cluster's settings could not be written" "$again"
+  if grep -qs "$login_label" "$kept_settings/users.yaml" && ! apply_kept users.yaml; then
+    say "warning: some users lack their rights, probably in a namespace that is newer than the snapshot; run \"pulumi up --replace '**-user-bindings'\""
+  fi
   echo "$1" >"$kept_settings/snapshot.tmp"
   put_marker "$kept_settings/snapshot"
 }

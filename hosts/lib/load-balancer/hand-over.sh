@@ -58,6 +58,11 @@ finish_application_requests() {
   within 2 has_no_connections "${filter[@]}" || run ss --kill --tcp "${filter[@]}" || true
 }
 
+# finish_requests_at_shutdown ADDRESS PORT: runs before keepalived stops. A step that stops it does this itself.
+finish_requests_at_shutdown() {
+  if [ "$(systemctl is-system-running)" = stopping ] && has_address "$1"; then finish_application_requests "$@"; fi
+}
+
 has_no_connections() { [ -z "$(ss --no-header --tcp --numeric "$@")" ]; }
 
 # admit_new_connections ADDRESS PORT: also after a step that was killed.

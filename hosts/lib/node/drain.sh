@@ -13,9 +13,10 @@ read_drain_settings() {
   . /run/kubeadm-ha/drain.conf
 }
 
-# Prints "UID|OWNER'S KIND|NAMESPACE/NAME|TIME OF DELETION" for each pod, except those of DaemonSets and static pods.
+# evictable_pods [FIELD-SELECTOR]: prints "UID|OWNER'S KIND|NAMESPACE/NAME|TIME OF DELETION" for each pod, except those of DaemonSets and static pods.
+# shellcheck disable=SC2120  # hosts/shutdown passes it
 evictable_pods() {
-  kube --request-timeout=30s get pods --all-namespaces --field-selector "spec.nodeName=$NODE_NAME" --output \
+  kube --request-timeout=30s get pods --all-namespaces --field-selector "spec.nodeName=$NODE_NAME${1:+,$1}" --output \
     jsonpath='{range .items[*]}{.metadata.uid}|{.metadata.ownerReferences[?(@.controller==true)].kind}|{.metadata.namespace}/{.metadata.name}|{.metadata.deletionTimestamp}{"\n"}{end}' \
     | awk -F '|' '$2 != "DaemonSet" && $2 != "Node"'
 }

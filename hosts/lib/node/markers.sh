@@ -9,6 +9,7 @@ readonly marker_table=(
   removed:{before-change,joined,attempt,member-removed,kube-apiserver.yaml,previous-server,etcd-peers,former-kubelet-arguments}
   removed:{upgrade,upgrade.first,upgrade.rollback,last-upgrade,maintenance,last-maintenance,containerd-upgrade,containerd-config-found}
   removed:{settings-applied,rotation,expired,restoring,kept-settings,kept-settings.new,drained,cordoned-to-leave,coredns-patch.json}
+  removed:{renewing,renewal-failure,cordoned-for-shutdown}
   # These have the Secrets of a cluster that this host no longer belongs to.
   removed:{snapshots,before-repair,settings-edited,'etcd-before-recovery-*'}
   # The reset itself needs these. It removes each when it is done with it.

@@ -93,6 +93,10 @@ export function settingChanges(folder: string): Map<string, SettingChange> {
                 ...below("oidc[]", { adminGroups: ["platform"], scopes: ["email"] }),
             },
         ),
+        ...changes(
+            { users: [{ name: "deploy", role: "edit" }] },
+            below("users[]", { name: "on-call", role: "view", namespaces: ["shop"], until: "2035-06-30" }),
+        ),
         ...changes({ addons: [chart] }, below("addons[]", { ...ofChart, namespace: "web", values: { replicas: 2 } })),
         ...changes({ addons: [chart] }, below("addons[]", { valuesFiles: [manifest], waitSeconds: 60 })),
         ...changes({ addons: [{ name: "web", manifest }] }, { "addons[].manifest": otherManifest }),

@@ -75,6 +75,12 @@ describe("the summary's sentences about changes", () => {
         assert.deepEqual(said(hosts.toReversed(), options), said(hosts, options));
     });
 
+    it("name the users who need a new kubeconfig, one phase before theirs stop working", () => {
+        const users = ["deploy", "on-call"].map((name) => ({ name, role: "view" }));
+        const lines = said([], { config: { pki: { rotate: "trust" }, users } });
+        assert.match(lines[1], /^After this run, make the kubeconfigs of deploy, on-call again .* in phase 2\.$/);
+    });
+
     it("name the phase of a CA rotation, also if the preview lacks the CAs", () => {
         const hosts = [
             ...on(all, { ...same, change: "unknown" }),

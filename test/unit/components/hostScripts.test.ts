@@ -114,7 +114,19 @@ describe("scripts for a host", () => {
             const unpack = () => spawnSync("sh", ["-c", unpackInto(folder)], { input, encoding: "utf8" });
             assert.deepEqual(
                 [unpack().status, readdirSync(folder).sort()],
-                [0, ["check-load-balancer", "go-back", "health-check", "lib", "migrations", "step", "steps"]],
+                [
+                    0,
+                    [
+                        "check-load-balancer",
+                        "go-back",
+                        "health-check",
+                        "lib",
+                        "migrations",
+                        "shutdown",
+                        "step",
+                        "steps",
+                    ],
+                ],
             );
             const size = readFileSync(join(folder, "lib", "core/say.sh")).length;
             const read = `for i in $(seq 2000); do wc -c <lib/core/say.sh || echo absent; done 2>&1 | sort | uniq -c`;

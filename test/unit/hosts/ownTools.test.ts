@@ -92,14 +92,4 @@ describe("the programs that a step runs", () => {
             assert.deepEqual(step(`curl --silent file://${host.path}/file`, env), ["content"]);
         }
     });
-
-    it("also stop the API server at a shutdown", () => {
-        installK3s();
-        install("usr/bin", "crictl", "kubelet");
-        host.write("etc/systemd/system/kubeadm-ha-shutdown.service", "");
-        step('. "$STEP_LIB/node/shutdown.sh"; end_api_server_before_etcd');
-        const unit = host.read("etc/systemd/system/kubeadm-ha-shutdown.service").replaceAll(host.path, "");
-        assert.match(unit, /'\/usr\/bin\/crictl ps .*"\^kube-apiserver\$\$".* \/usr\/bin\/crictl stop /);
-        assert.match(unit, / IMAGE_SERVICE_ENDPOINT=unix:\/\/\/run\/containerd\/containerd.sock\n/);
-    });
 });

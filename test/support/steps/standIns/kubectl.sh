@@ -122,6 +122,7 @@ case "${words[*]}" in
   'get deployment coredns') reply coredns ;;
   'get namespace kube-system') reply no-annotation ;;
   # Objects that are not simulated.
+  'get rolebindings,clusterrolebindings '* | 'delete rolebindings,clusterrolebindings '*) ;;
   'get --raw /metrics' | 'get persistentvolumes' | 'get configmap/cluster-info' | 'get clusterroles.'*) ;;
   'patch deployment coredns '* | 'delete secret '*) ;;
   *) unknown ;;
