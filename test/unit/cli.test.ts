@@ -30,7 +30,7 @@ describe("kubeadm-ha", () => {
             assert.match(help.stdout, new RegExp(`^Usage: npm run ${name} `));
             assert.equal(
                 help.stdout.includes("--json "),
-                !["init", "recover", "repair", "support"].includes(name),
+                !["init", "kubeconfig", "recover", "repair", "support"].includes(name),
                 name,
             );
         }

@@ -182,7 +182,7 @@ function clusterChanges(): [string, SettingChange][] {
             { etcd: externalEtcd },
             {
                 ...below("etcd", { version: "3.6.12-0", extraArgs: [{ name: "log-level", value: "warn" }] }),
-                ...below("etcd.certificates", { validityDays: 200, renewalDays: 20 }),
+                ...below("etcd.certificates", { validityDays: 200, renewalDays: 190 }),
             },
         ),
         ...changes(
