@@ -40,7 +40,8 @@ function whyUnbound(claim: string, created: string, className: string, storage: 
             ? `its StorageClass ${className} does not exist`
             : "it has no StorageClass, and no free volume fits it";
         const words = `cannot be bound: ${cause}`;
-        const advice = "install a storage driver with such a class, or a default one: docs/serve-an-application.md";
+        const wanted = className ? `the StorageClass ${className}` : "a default StorageClass";
+        const advice = `install a storage driver with ${wanted}: docs/serve-an-application.md#provide-storage`;
         const mayFindVolume = [...volumes.values()].some(([phase]) => phase === "Available");
         return mayFindVolume ? redAfter(created, now, words, advice) : red(words, advice);
     }

@@ -26,6 +26,11 @@ describe("a claim", () => {
         assert.match(problemOf(pending("fast", young), lazyClass), /^red: .* its StorageClass fast does not exist/);
     });
 
+    it("names the class to install, and the section that says how", () => {
+        assert.match(problemOf(pending("", young)), /driver with a default StorageClass: docs\S+#provide-storage$/);
+        assert.match(problemOf(pending("fast", young)), /driver with the StorageClass fast: docs\S+#provide-storage$/);
+    });
+
     it("may wait for its first pod, and then for a while", () => {
         assert.equal(problemOf(pending("local"), lazyClass), "");
         assert.match(problemOf(pending("local"), lazyClass, pod(young)), /^yellow: .*again in a minute/);
