@@ -108,7 +108,12 @@ function requireEmpty(stack: Stack): void {
     const state = stack.state();
     if (!isEmptyState(state)) {
         throw new Error(
-            `The state of the stack ${stack.name} is not empty. Nothing was changed.\nIf this command has written it, continue with 'pulumi up'. If it has the lost cluster, use --all-lost. Otherwise, use a new stack.`,
+            [
+                `The state of the stack ${stack.name} is not empty. Nothing was changed.`,
+                "If an earlier 'recover --key' has written this state, continue with 'pulumi up'.",
+                "If this is the state of the lost cluster, use --all-lost instead of --key. Unless an external etcd still runs, that resets the cluster's remaining hosts, and stops their pods (docs/emergencies.md#all-masters-are-lost).",
+                "Otherwise, use a new stack.",
+            ].join("\n"),
         );
     }
     requireSecretsProvider(state, stack.name);
