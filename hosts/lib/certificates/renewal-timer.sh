@@ -5,8 +5,8 @@
 [[ -v lib_renewal_timer ]] && return
 readonly lib_renewal_timer=1
 . "$STEP_LIB/core/edits.sh"
-. "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/system/selinux.sh"
+. "$STEP_LIB/system/timer.sh"
 
 readonly renewal_unit=/etc/systemd/system/kubeadm-ha-renewal
 
@@ -42,9 +42,4 @@ WantedBy=timers.target
 UNIT
 }
 
-remove_renewal_timer() {
-  [ -e "$renewal_unit.timer" ] || return 0
-  run systemctl disable --now kubeadm-ha-renewal.timer || true
-  rm -f "$renewal_unit".{timer,service}
-  run systemctl daemon-reload
-}
+remove_renewal_timer() { remove_timer "$renewal_unit"; }

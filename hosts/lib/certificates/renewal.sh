@@ -50,24 +50,23 @@ certificates_due() {
   if is_ca_external; then given_ones_due; else end_too_soon; fi
 }
 
-end_too_soon() {
-  local end
-  end=$(first_end) || exit 1
-  [ "$end" -lt "$(date --date "$(<"$certificates_until")" +%s)" ]
-}
+end_too_soon() { ends_before "$(date --date "$(<"$certificates_until")" +%s)"; }
 
 # ends_within SECONDS
-ends_within() {
+ends_within() { ends_before $(($(date +%s) + $1)); }
+
+# ends_before TIME: in seconds since 1970.
+ends_before() {
   local end
   end=$(first_end) || exit 1
-  [ "$end" -lt $(($(date +%s) + $1)) ]
+  [ "$end" -lt "$1" ]
 }
 
 # Whoever disables kubelet stops the control plane on purpose, and so does a restore that has begun in the last day.
 timer_has_work() {
   has_joined && [ -n "${RENEWAL_SECONDS:-}" ] && [ "$(systemctl is-enabled kubelet)" = enabled ] || return 1
   [ -z "$(find /var/lib/kubeadm-ha/{restoring,kept-settings} -maxdepth 0 -mtime 0 2>/dev/null)" ] || return 1
-  [ -e "$renewing_marker" ] || is_renewal_urgent || ! kubelet_certificate_valid || { ! may_be_in_run && ends_within "$RENEWAL_SECONDS"; }
+  [ -e "$renewing_marker" ] || ! kubelet_certificate_valid || if may_be_in_run; then is_renewal_urgent; else ends_within "$RENEWAL_SECONDS"; fi
 }
 
 is_renewal_urgent() { ends_within $((RENEWAL_SECONDS / 2)); }

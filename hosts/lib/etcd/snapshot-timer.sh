@@ -6,6 +6,7 @@ readonly lib_snapshot_timer=1
 . "$STEP_LIB/core/edits.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/system/selinux.sh"
+. "$STEP_LIB/system/timer.sh"
 
 readonly snapshot_unit=/etc/systemd/system/kubeadm-ha-snapshot
 
@@ -49,9 +50,4 @@ UNIT
   run systemctl restart kubeadm-ha-snapshot.timer
 }
 
-unschedule_snapshots() {
-  [ -e "$snapshot_unit.timer" ] || return 0
-  run systemctl disable --now kubeadm-ha-snapshot.timer || true
-  rm -f "$snapshot_unit".{timer,service}
-  run systemctl daemon-reload
-}
+unschedule_snapshots() { remove_timer "$snapshot_unit"; }

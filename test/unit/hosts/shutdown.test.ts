@@ -48,6 +48,16 @@ describe("a worker that shuts down", () => {
         assert.ok(host.has("cordoned"));
     });
 
+    it("uses the node's own crictl, although a link of k3s hides it", () => {
+        host.run([], "mkdir -p usr/bin && mv usr/local/bin/crictl usr/bin && ln -s k3s usr/local/bin/crictl");
+        host.run([], "for each in usr/local/bin/k3s usr/bin/kubelet; do install /bin/false $each; done");
+        const script = host
+            .read("scripts/shutdown")
+            .replace(/ PATH=\S+/, ` PATH=${host.path}/usr/local/bin:${host.path}/usr/bin:/usr/bin:/bin`);
+        host.write("scripts/shutdown", script);
+        assert.ok(shutdown("begin").includes("stop agent"));
+    });
+
     it("does nothing if only the service is stopped", () => {
         host.write("system", "running");
         assert.deepEqual(shutdown("begin"), []);

@@ -121,8 +121,9 @@ case "${words[*]}" in
   'apply '*) sed -n 's/^ *kubernetesVersion: v//p' "$file" >"$cluster/version" ;;
   'get deployment coredns') reply coredns ;;
   'get namespace kube-system') reply no-annotation ;;
-  # Objects that are not simulated.
+  # No cluster here has `users`. For an empty selection, kubectl succeeds. Source: k8s.io/kubectl, pkg/cmd/get and pkg/cmd/delete
   'get rolebindings,clusterrolebindings '* | 'delete rolebindings,clusterrolebindings '*) ;;
+  # Objects that are not simulated.
   'get --raw /metrics' | 'get persistentvolumes' | 'get configmap/cluster-info' | 'get clusterroles.'*) ;;
   'patch deployment coredns '* | 'delete secret '*) ;;
   *) unknown ;;

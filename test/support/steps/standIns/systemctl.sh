@@ -22,7 +22,7 @@ case $* in
   'disable --now '*) rm -f "$cluster/enabled/$HOST.$3" && stop_service "$3" ;;
   'disable '*) rm -f "$cluster/enabled/$HOST.$2" ;;
   'mask '*) ln -sfn /dev/null "$HOST_ROOT/etc/systemd/system/$2" ;;
-  'start '*) for service in "${@:2}"; do start_service "$service" || exit; done && settle ;;
+  'start '*) for service in "${@:2}"; do start_service "$service" || exit; done && settle ;; # systemctl(1): start PATTERN…
   'restart '*) take_turn && stop_service "$2" && start_service "$2" && settle ;;
   'stop '*) stop_service "$2" ;;
   *) unknown ;;
