@@ -39,17 +39,25 @@ export function accessRules(administrators: string): object[] {
                 { apiGroups: ["apps"], resources: ["daemonsets"], verbs: ["get"] },
             ],
         },
-        binding(nodes, nodes, "system:nodes"),
-        binding("kubeadm-ha:administrators", "cluster-admin", administrators),
+        binding({ name: nodes }, nodes, "system:nodes"),
+        binding({ name: "kubeadm-ha:administrators" }, "cluster-admin", administrators),
     ];
 }
 
-function binding(name: string, role: string, group: string): object {
+interface BindingMetadata {
+    name: string;
+    /** Default: the whole cluster. */
+    namespace?: string;
+    labels?: Record<string, string>;
+}
+
+/** Binds a group to a ClusterRole. */
+export function binding(metadata: BindingMetadata, role: string, group: string): object {
     const apiGroup = "rbac.authorization.k8s.io";
     return {
         apiVersion: `${apiGroup}/v1`,
-        kind: "ClusterRoleBinding",
-        metadata: { name },
+        kind: metadata.namespace ? "RoleBinding" : "ClusterRoleBinding",
+        metadata,
         roleRef: { apiGroup, kind: "ClusterRole", name: role },
         subjects: [{ apiGroup, kind: "Group", name: group }],
     };

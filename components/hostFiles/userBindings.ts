@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import type { UserConfig } from "../../config/schema/users";
+import { binding } from "./accessRules";
 import { type DeliveredFile, listFile } from "./delivery";
 
 /** An entry of `users`, with the group that only its present kubeconfig has. */
@@ -8,46 +9,48 @@ export interface Login extends UserConfig {
     end?: string;
 }
 
-interface Binding {
-    metadata: { name: string; namespace?: string; labels: Record<string, string> };
-    [field: string]: unknown;
-}
+const digestOf = (text: string): string => createHash("sha256").update(text).digest("hex").slice(0, 16);
 
-/** Hosts find the bindings by it (hosts/lib/control-plane/user-bindings.sh). */
-const label = "kubeadm-ha/login";
-/** The restore of a namespace would give a revoked login its rights again. */
-const notInBackups = { "velero.io/exclude-from-backup": "true" };
-const apiGroup = "rbac.authorization.k8s.io";
-
-/** For hosts/steps/grant-access.sh, which deletes all other bindings of logins. */
-export function keptBindingsFiles(logins: Login[]): DeliveredFile[] {
-    const ids = logins.flatMap(bindingsOf).map(({ metadata }) => metadata.labels[label]);
-    return ids.length > 0 ? [listFile("kept-bindings", ids)] : [];
+/** For hosts/steps/grant-access.sh, which deletes the bindings of all other logins. */
+export function keptLoginsFiles(logins: Login[]): DeliveredFile[] {
+    return logins.length > 0
+        ? [
+              listFile(
+                  "kept-logins",
+                  logins.map(({ group }) => digestOf(group)),
+              ),
+          ]
+        : [];
 }
 
 /** For hosts/steps/grant-users.sh. */
 export function userFiles(logins: Login[]): DeliveredFile[] {
-    const list = { apiVersion: "v1", kind: "List", items: logins.flatMap(bindingsOf) };
+    const grants = logins.flatMap((login) =>
+        [...new Set(login.namespaces ?? [undefined])].map((namespace) => ({
+            ...login,
+            namespace,
+            // The role of a binding cannot change, so each content has its own name.
+            id: digestOf(`${login.group} ${login.role} ${namespace ?? ""}`),
+        })),
+    );
+    const items = grants.map(({ name, role, group, namespace, id }) => {
+        const labels = {
+            // Hosts find the bindings by these (hosts/lib/control-plane/user-bindings.sh).
+            "kubeadm-ha/login": digestOf(group),
+            "kubeadm-ha/binding": id,
+            // The restore of a namespace would give a revoked login its rights again.
+            "velero.io/exclude-from-backup": "true",
+        };
+        return binding({ name: `kubeadm-ha:user:${name}:${id}`, namespace, labels }, role, group);
+    });
+    const list = { apiVersion: "v1", kind: "List", items };
     return [
         { path: "/run/kubeadm-ha/users.json", mode: "0644", content: `${JSON.stringify(list, null, 2)}\n` },
+        listFile(
+            "kept-bindings",
+            grants.map(({ id }) => id),
+        ),
         listFile("roles", [...new Set(logins.map(({ role }) => role))]),
         listFile("namespaces", [...new Set(logins.flatMap(({ namespaces = [] }) => namespaces))]),
     ];
-}
-
-/** The role of a binding cannot change, so each content has its own name. */
-function bindingsOf({ name, role, namespaces, group }: Login): Binding[] {
-    return [...new Set(namespaces ?? [undefined])].map((namespace) => {
-        const id = createHash("sha256")
-            .update(`${group} ${role} ${namespace ?? ""}`)
-            .digest("hex")
-            .slice(0, 16);
-        return {
-            apiVersion: `${apiGroup}/v1`,
-            kind: namespace ? "RoleBinding" : "ClusterRoleBinding",
-            metadata: { name: `kubeadm-ha:user:${name}:${id}`, namespace, labels: { [label]: id, ...notInBackups } },
-            roleRef: { apiGroup, kind: "ClusterRole", name: role },
-            subjects: [{ apiGroup, kind: "Group", name: group }],
-        };
-    });
 }

@@ -60,15 +60,6 @@ apply_rules() {
   run kube --request-timeout=30s apply --validate=false --filename "$rules" || die "the cluster's access rules could not be written"
 }
 
-# Prints "unbound=TIME" if some of the remaining users lack their rights.
-follow_logins() {
-  local kept=/run/kubeadm-ha/kept-bindings present
-  revoke_logins kube "$(paste -sd , "$kept" 2>/dev/null)" || die "the rights of former users could not be removed"
-  [ -e "$kept" ] || return 0
-  present=$(kube --request-timeout=30s get "$binding_kinds" --all-namespaces --selector "$login_label" --output name 2>>"$STEP_LOG") || true
-  [ "$(grep -c . <<<"$present")" = "$(wc -l <"$kept")" ] || echo "unbound=$(date +%s)"
-}
-
 trap 'rm -f "$rules" "$client_pem" && remove_stand_in && remove_identity' EXIT
 receive_files
 wait_for_api_server "$(step_kubeconfig)"
@@ -80,7 +71,7 @@ if [ "${1:-}" = groups ]; then
   say "the groups of adminGroups have their rights"
   exit 0
 fi
-follow_logins
+revoke_bindings kube "$login_label" /run/kubeadm-ha/kept-logins || die "the rights of former users could not be removed"
 require_node_restriction
 groups=$(granted_groups)
 apply_rules "$groups"

@@ -41,10 +41,13 @@ describe("a team's cluster that is left alone @long", function () {
         assert.match(logs.join(), /"name":"mine"/);
 
         const readsShop = (login) => login("--namespace=shop", "get", "configmap", "mine");
-        cluster.up({ users: [{ name: "on-call", role: "view" }] });
+        cluster.upFails({ users: [{ name: "on-call", role: "veiw" }] }, /has no ClusterRole veiw/);
         assert.throws(() => readsShop(first), /Forbidden/);
         readsShop(onCall);
         assert.equal(cluster.stack.command("kubeconfig", "deploy").status, 1);
+        cluster.up({ users: [{ name: "on-call", role: "view", namespaces: ["shop"] }] });
+        readsShop(onCall);
+        assert.throws(() => onCall("--namespace=hello", "get", "pods"), /Forbidden/);
 
         const end = Date.now() + 90_000;
         cluster.up({ users: [deploy, { name: "on-call", role: "view", until: new Date(end).toISOString() }] });

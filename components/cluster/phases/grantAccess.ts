@@ -2,7 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { accessFiles } from "../../hostFiles/accessRules";
 import type { DeliveredFile } from "../../hostFiles/delivery";
 import { stackedQuota } from "../../hostFiles/etcdQuota";
-import { keptBindingsFiles } from "../../hostFiles/userBindings";
+import { keptLoginsFiles } from "../../hostFiles/userBindings";
 import type { HostStep } from "../../ssh/hostStep";
 import type { Run } from "../run";
 import { createKeys } from "./createKeys";
@@ -22,6 +22,6 @@ export function grantAccess(run: Run): HostStep {
 
 export function filesForAccess(run: Run): pulumi.Output<DeliveredFile[]> {
     const { administratorFiles } = run.of(createKeys).pki;
-    const kept = run.of(recordUsers).logins.apply(keptBindingsFiles);
+    const kept = run.of(recordUsers).logins.apply(keptLoginsFiles);
     return pulumi.secret(pulumi.all([administratorFiles, accessFiles(run.plan), kept]).apply((files) => files.flat()));
 }

@@ -4,8 +4,10 @@ import type { UserConfig } from "../../../config/schema/users";
 import type { Login } from "../../hostFiles/userBindings";
 import { secretIfAny } from "../../pulumi/keepSecret";
 import { revealed } from "../../pulumi/markedSecrets";
+import { kubeconfigsRecord } from "../../pulumi/resourceNames";
 import { nextNumbers, type UserNumbers } from "../plan/userNumbers";
 import type { Run } from "../run";
+import { createKeys } from "./createKeys";
 
 const record = "user-numbers";
 
@@ -15,8 +17,9 @@ export interface RecordedUsers {
     saved: pulumi.Resource[];
 }
 
-/** Gives each entry of `users` its group. */
-export function recordUsers({ inputs, plan, previous, child }: Run): RecordedUsers {
+/** Gives each entry of `users` its group, and saves its kubeconfig. */
+export function recordUsers(run: Run): RecordedUsers {
+    const { inputs, plan, previous, child } = run;
     const users = plan.users ?? [];
     const former = revealed(previous.outputs.get(record)?.input) as UserNumbers | undefined;
     if (users.length === 0 && !former) {
@@ -38,5 +41,8 @@ export function recordUsers({ inputs, plan, previous, child }: Run): RecordedUse
         const user = users.find((one) => one.name === name) as UserConfig;
         return result.apply((id): Login => ({ ...user, end, group: `kubeadm-ha:login-${id}` }));
     });
-    return { logins: pulumi.all(logins), saved: [stash] };
+    const all = pulumi.all(logins);
+    const input = run.of(createKeys).pki.userKubeconfigs(all);
+    new pulumi.Stash(`${inputs.name}-${kubeconfigsRecord}`, { input }, child);
+    return { logins: all, saved: [stash] };
 }

@@ -60,7 +60,7 @@ list_former_endpoints() { on_this_api_server get namespace kube-system --output 
 write_settings() {
   local former
   former=$(<"$kept_settings/former-endpoints")
-  revoke_logins on_this_api_server && apply_kept objects.yaml \
+  revoke_bindings on_this_api_server && apply_kept objects.yaml \
     && { [ -z "$former" ] || run on_this_api_server annotate namespace kube-system --overwrite "kubeadm-ha/former-endpoints=$former"; }
 }
 

@@ -7,5 +7,9 @@ readonly lib_user_bindings=1
 
 readonly login_label=kubeadm-ha/login binding_kinds=rolebindings,clusterrolebindings
 
-# revoke_logins KUBECTL [KEPT]: deletes all bindings but those with these values of the label, which commas separate.
-revoke_logins() { run "$1" --request-timeout=30s delete "$binding_kinds" --all-namespaces --selector "$login_label${2:+,$login_label notin ($2)}"; }
+# revoke_bindings KUBECTL [LABEL FILE]: deletes all, except for those whose label has one of the values in the file. That may be missing.
+revoke_bindings() {
+  local kept=''
+  [ ! -s "${3:-}" ] || kept=",$2 notin ($(paste -sd , "$3"))"
+  run "$1" --request-timeout=30s delete "$binding_kinds" --all-namespaces --selector "$login_label$kept"
+}

@@ -47,7 +47,9 @@ describe("users", () => {
             ],
         );
         const labels = items.map(({ metadata }) => `${metadata.labels["kubeadm-ha/login"]}\n`);
-        assert.equal(file("access", "kept-bindings"), labels.join(""));
+        assert.equal(file("access", "kept-logins"), [...new Set(labels)].join(""));
+        const ids = items.map(({ metadata }) => `${metadata.labels["kubeadm-ha/binding"]}\n`);
+        assert.equal(file("user-bindings", "kept-bindings"), ids.join(""));
     });
 
     it("keep their kubeconfig when the order, the role or others change", async () => {
@@ -59,13 +61,26 @@ describe("users", () => {
         assert.equal(later.certificates.deploy.toString(), first.certificates.deploy.toString());
     });
 
+    it("keep their rights until those of a new role are granted, which may fail", async () => {
+        const [before, typo] = [await afterRuns([onCall]), await afterRuns([onCall], [{ ...onCall, role: "veiw" }])];
+        const inputs = ({ resources }) => resources.find(({ name }) => name === "prod-access").inputs;
+        assert.deepEqual(inputs(typo), inputs(before));
+    });
+
+    it("lose their saved kubeconfig before any step can fail", async () => {
+        const { resources } = await afterRuns([deploy], []);
+        const { inputs, dependencies } = resources.find(({ name }) => name === "prod-user-kubeconfigs");
+        assert.deepEqual(revealed(inputs).input, []);
+        assert.doesNotMatch(dependencies.join(), /Command|HostStep/);
+    });
+
     it("get another group if they return, or get another end", async () => {
         const subjects = [];
         for (const lists of [[], [[], [deploy]], [[{ ...deploy, until: "2029-01-01" }]]]) {
             subjects.push((await afterRuns([deploy], ...lists)).certificates.deploy.subject);
         }
         assert.ok(!subjects.slice(1).includes(subjects[0]), subjects.join());
-        assert.equal((await afterRuns([deploy], [])).file("access", "kept-bindings"), undefined);
+        assert.equal((await afterRuns([deploy], [])).file("access", "kept-logins"), undefined);
     });
 
     it("change no step of a host", async () => {
