@@ -24,9 +24,12 @@ const introduced = [
     new RegExp(`(${secretName.source}: *(?:[|>][-+]?)?\\n)[ \\t].*(?:\\n[ \\t].*)*`, "gi"),
 ];
 
+/** The whole ID of a container would be masked like a key. Its beginning is what crictl shows. */
+const containerId = /((?:container|sandbox|\btask|\bid)\w*[\s=\\"']+[0-9a-f]{13})[0-9a-f]{51}\b/gi;
+
 /** Returns a log without control characters, the remembered secrets, and all that has the form or the name of a secret. */
 export function maskedLog(log: string): string {
-    const known = masked(log).replaceAll("\r", "").replace(secretForm, mask);
+    const known = masked(log).replaceAll("\r", "").replace(containerId, "$1").replace(secretForm, mask);
     const text = introduced.reduce((rest, pattern) => rest.replace(pattern, `$1${mask}`), known);
     return withoutSecrets(text).replaceAll(/[^\P{Cc}\t\n]/gu, "?");
 }

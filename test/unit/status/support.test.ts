@@ -23,6 +23,14 @@ describe("logs for a bug report", () => {
         assert.equal(maskedLog(log), log);
     });
 
+    it("keep the beginning of a container's ID, and nothing of such a text elsewhere", () => {
+        const id = "0123456789abcdef".repeat(4);
+        assert.equal(
+            maskedLog(`containerID="${id}" msg="StopPodSandbox for sandbox \\"${id}\\"" --certificate-key ${id}`),
+            'containerID="0123456789abc" msg="StopPodSandbox for sandbox \\"0123456789abc\\"" --certificate-key [secret]',
+        );
+    });
+
     it("have nothing of a key whose beginning or end is cut off, whatever is before its lines", () => {
         alsoMask([newKey()]);
         const lines = newKey()
