@@ -259,8 +259,13 @@ function hostStatusOf(
     const answer = answerOf(host) ?? parseAnswer("");
     const { facts, troubles, nextBoot, faults, differences } = answer;
     const { "flannel-range": range, "bridge-range": bridge } = facts;
+    // A flannel that has just started may have annotated the Node after the master has listed it.
+    const isFlannelNewer = Number(facts["flannel-since"]) * 1000 >= Date.parse(node?.created ?? "");
     const hasFormerPodNetwork =
-        addon === "flannel" && node && range && (!isKnownToFlannel(node) || (bridge || range) !== range);
+        addon === "flannel" &&
+        node &&
+        range &&
+        (!(isKnownToFlannel(node) || isFlannelNewer) || (bridge || range) !== range);
     return {
         name,
         role,

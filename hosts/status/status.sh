@@ -205,6 +205,7 @@ tell_cilium() {
 tell_pod_ranges() {
   [ -e "$flannel_subnet" ] || return 0
   fact bridge-range "$(ip -4 -oneline address show cni0 2>/dev/null | awk '{ print $4; exit }')"
+  fact flannel-since "$(stat --format %Y "$flannel_subnet")"
   fact flannel-range "$(sed -n 's/^FLANNEL_SUBNET=//p' "$flannel_subnet")"
 }
 

@@ -102,6 +102,17 @@ describe("the repair of a cluster", () => {
         assert.match(planned(statusWith(hosts)), /m3:.*m2:/s);
     });
 
+    it("leaves a flannel alone that has started after the Nodes were listed", () => {
+        const flannel = ["workload\taddon\tDaemonSet\tkube-flannel\tkube-flannel-ds\t4\t4", "fact\tpod-network\tread"];
+        const nodes = [...listed, "node-detail\tw1\t\t\t2027-01-01T00:00:00Z", ...flannel];
+        const restarts = (seconds) => {
+            const since = `fact\tflannel-since\t${Date.parse("2027-01-01T00:00:00Z") / 1000 + seconds}`;
+            const w1 = answer(joined, since, "fact\tflannel-range\t10.244.3.1/24");
+            return /restarts its pods/.test(planned(statusWith({ w1 }, nodes)));
+        };
+        assert.deepEqual([restarts(20), restarts(-20)], [false, true]);
+    });
+
     it("finds a pod network that is older than its Node", () => {
         const flannel = ["workload\taddon\tDaemonSet\tkube-flannel\tkube-flannel-ds\t4\t4", "fact\tpod-network\tread"];
         const restarts = (annotation, bridge) => {
