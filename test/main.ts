@@ -36,7 +36,7 @@ async function main(): Promise<number> {
     process.stdout.write(reports.join(""));
     if (suite === "quick" && names.length === 0) {
         console.log(
-            "\nThe slow step tests and unit tests, which need no root either: npm run test:integration -- slow",
+            "\nThe slow step tests and unit tests, which need no root either: npm run test:integration -- slow steps",
         );
         console.log("These and the tests that need the Pulumi engine, kubeadm, sshd or root: npm run test:integration");
     }

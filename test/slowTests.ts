@@ -1,6 +1,6 @@
 /**
  * The step tests and unit tests that `npm test` leaves to the stage "slow" of `npm run test:integration`.
- * One stage ignores these patterns and the other runs them, so each file runs exactly once.
+ * Their tests with the tag @points run in the stage "steps" instead, at all points.
  */
 export const slowTests: string[] = [
     "test/steps/!(join|leave|wipe).test.ts",

@@ -8,7 +8,6 @@ import { pieceFolder } from "../toolchain/locate";
 import { projectFolder } from "../toolchain/projectState";
 import { suitePiece } from "./conformance/suite";
 import { longTest, longTests } from "./longTests";
-import { optionalInCi } from "./optionalStage";
 import { filesOf, groups, parts as partsOfScenarios } from "./scenarios";
 import { slowTests } from "./slowTests";
 import { check, goModule, mocha, type Stage } from "./stages";
@@ -28,7 +27,7 @@ const onAllCores = (args: string[]) => ["--parallel", `--jobs=${Math.min(availab
 const withoutLong = (name: string) => [`test/cluster/${name}.test.ts`, "--grep", "@long", "--invert"];
 const stepTests = inParallel("test/steps/*.test.ts");
 // In parallel, mocha would fail for each file without such a test.
-const testsWithPoints = [...stepTests, "--grep=@points", "--no-fail-zero"];
+const withPoints = ["--grep=@points", "--no-fail-zero"];
 const quickTests = ["test/steps/*.test.ts", "test/unit/**/*.test.ts", ...slowTests.map((files) => `--ignore=${files}`)];
 
 const sshTools: BuildTool[] = ["sshd", "ssh-keygen", "ssh-agent"];
@@ -55,7 +54,7 @@ const quick: Part[] = [...staticChecks, mocha("mocha", onAllCores(quickTests))];
 
 /** CI skips the last stages if it runs out of time. So the guards of data and a real cluster come first, and our own tools last. */
 const integration: Part[] = [
-    mocha("slow", onAllCores(slowTests)),
+    mocha("slow", onAllCores([...slowTests, ...withPoints, "--invert"])),
     { ...onShellScripts("shellcheck", () => "shellcheck", ["--shell=bash"]), tools: ["git", "shellcheck"] },
     {
         ...onShellScripts("shfmt", () => join(pieceFolder("shfmt"), "bin", "shfmt"), ["-i", "2", "-ci", "-bn", "-d"]),
@@ -76,14 +75,7 @@ const integration: Part[] = [
     { ...mocha("outside", ["test/outside/*.test.ts"]), ...withLab },
     { ...mocha("lab", ["test/lab/*.test.ts"]), ...withLab },
     { ...goModule("command-plugin", "toolchain/command-plugin"), ...withEngine },
-    // npm test and the stage "slow" run these tests with a sample of the points, and all other step tests.
-    optionalInCi(mocha("steps", testsWithPoints, { env: { STEP_POINTS: "all" } }), [
-        "hosts",
-        "components",
-        "config",
-        "test/steps",
-        "test/support/steps",
-    ]),
+    mocha("steps", [...stepTests, ...withPoints], { env: { STEP_POINTS: "all" } }),
 ];
 
 const previousBundle = `bundle@${earlierBundles[0].version}`;

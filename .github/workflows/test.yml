@@ -27,4 +27,4 @@ jobs:
         with:
           node-version: 26.15.1
       - run: npm test
-      - run: npm run test:integration -- slow
+      - run: npm run test:integration -- slow steps
