@@ -16,17 +16,9 @@ const goesOn = { flags: ["--continue-on-error"] };
 /** Faults of the product that are not mended yet. The story of each must still fail. */
 export const openFaults: OpenFault[] = [];
 
-/** Stories that must not fail again, by their fault. */
+/** Stories that must not fail again, by their fault. A fault that a cheaper test shows needs none. */
 export const mendedFaults: Record<string, Story> = {
     "renamed masters pass the guard of their disks": [{ edits: ["renames the masters, with a new image"] }, takenBack],
-    "old workers leave after a failed join": [
-        { edits: ["replaces all workers"], trouble: "a step fails", at: "w4: join", ...goesOn },
-        takenBack,
-    ],
-    "old workers leave although a new one has no Node": [
-        { edits: ["replaces all workers"], trouble: "the Node vanishes", at: "w5: join has ended" },
-        repeated,
-    ],
     "old workers leave although their pods fit on no new one": [
         { edits: ["replaces all workers"], trouble: "no further pod fits", at: "w1: before the run" },
         takenBack,
@@ -53,10 +45,6 @@ export const mendedFaults: Record<string, Story> = {
     ],
     "a rollout drains the last replica if the Node of the other worker is gone": [
         { edits: ["upgrades Kubernetes"], trouble: "the Node vanishes", at: "w2: before the run" },
-        repeated,
-    ],
-    "a rollout goes on although a replica has not returned": [
-        { edits: ["starts a patch round"], trouble: "no further pod fits", at: "w1: before the run" },
         repeated,
     ],
     "the last worker that runs the application leaves": [{ edits: ["drains w1", "removes w2"] }],
@@ -88,14 +76,6 @@ export const mendedFaults: Record<string, Story> = {
         { edits: ["upgrades Kubernetes"], trouble: "the host goes off", at: "w2: maintain has drained" },
         { edits: ["pauses w2", "sets maxPods", "starts a patch round"] },
         { edits: ["ends all pauses"] },
-    ],
-    "repair does not know the new node of a replacement that has stopped": [
-        { edits: ["replaces all workers"], trouble: "a step fails", at: "w2: leave has ended" },
-        takenBack,
-    ],
-    "--replace of its resources wipes a paused worker": [
-        { edits: ["pauses w2"], trouble: "the user replaces all resources of the host", at: "w2: before the run" },
-        repeated,
     ],
     "a program that stalls resets all hosts": [
         { edits: ["taints w2"], trouble: stall, at: "w1: before the run" },

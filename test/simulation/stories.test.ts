@@ -6,8 +6,8 @@ import { knownAs, newFaults, playAndShrink, report } from "./search";
 import { inWords, noCache } from "./stories";
 
 const seed = 1;
-/** With this step, the stories have different edits. */
-const sample = Array.from({ length: 14 }, (_, index) => 13 * index + 3);
+/** These show that the generator works. The search for new faults is `npm run test:stories`. */
+const sample = [3, 16];
 /** What the sample lacks. */
 const chosen = [
     [{ edits: ["replaces m1 with m5"], trouble: noCache, at: "w1: before the run" }, { edits: ["sets maxPods"] }],
