@@ -10,8 +10,12 @@ import { waysIn } from "./waysIn";
 
 type Results = Record<string, Awaited<ReturnType<typeof tryRefusal>>>;
 
+const behindPlugin = "another language";
+
 const casesOf = (way: string) =>
-    Object.keys(refusals).filter((name) => waysIn[way].makesMachines || !refusals[name].needsMachines);
+    Object.keys(refusals)
+        .filter((name) => waysIn[way].makesMachines || !refusals[name].needsMachines)
+        .filter((name) => way === behindPlugin || !refusals[name].isOnlyBehindPlugin);
 
 async function play(way: string) {
     const folder = mkdtempSync(join(tmpdir(), "refusals-"));
@@ -37,9 +41,11 @@ describe("with default settings, and without a preview", function () {
     const playing: Record<string, Promise<Results>> = {};
     const ways = Object.keys(waysIn);
     before(() => {
-        // Two at a time.
-        for (const [index, way] of ways.entries()) {
-            playing[way] = Promise.resolve(playing[ways[index - 2]]).then(() => play(way));
+        // The way with all cases has one core, and the others share the second.
+        playing[behindPlugin] = play(behindPlugin);
+        const others = ways.filter((way) => way !== behindPlugin);
+        for (const [index, way] of others.entries()) {
+            playing[way] = Promise.resolve(playing[others[index - 1]]).then(() => play(way));
         }
     });
     after(() => Promise.all(Object.values(playing)));

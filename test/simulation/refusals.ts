@@ -19,6 +19,8 @@ interface Refusal {
     says: RegExp;
     /** Only for programs that make their machines. */
     needsMachines?: boolean;
+    /** A slow case whose guard has cheaper tests without the plugin. It is tried only in the component behind the plugin. */
+    isOnlyBehindPlugin?: boolean;
     /** What must hold afterwards, beside the hosts and one ready replica. */
     holds?(simulation: Simulation, moments: string[]): boolean | Promise<boolean>;
 }
@@ -100,6 +102,7 @@ export const refusals: Record<string, Refusal> = {
         says: /allowLossOf/,
     },
     "a rollout after which a replica does not return": {
+        isOnlyBehindPlugin: true,
         prepare(file, { kubelets }) {
             kubelets.trouble.isFull = true;
             edits["starts a patch round"](file);
@@ -107,6 +110,7 @@ export const refusals: Record<string, Refusal> = {
         says: /After evicting pods from w\d, the run has waited \d+ s in vain/,
     },
     "the eviction of the last ready replica": {
+        isOnlyBehindPlugin: true,
         async prepare(file, { kubelets }) {
             kubelets.trouble.isFull = true;
             const { pods } = await kubelets.report();
@@ -117,6 +121,7 @@ export const refusals: Record<string, Refusal> = {
         says: /w\d is not drained, because it has the last ready replica/,
     },
     "a chart's upgrade that would delete a claim": {
+        isOnlyBehindPlugin: true,
         async prepare(file, simulation) {
             await installShop(file, simulation);
             file.addons = shop("renamed");
@@ -125,12 +130,14 @@ export const refusals: Record<string, Refusal> = {
         holds: keepsClaim,
     },
     "the removal of a chart with a claim": {
+        isOnlyBehindPlugin: true,
         prepare: installShop,
         says: /Uninstalling the chart shop .* would delete the \w+ default\/orders/,
         holds: keepsClaim,
     },
     // The last, because the volume stays.
     "the removal of a node with a local volume": {
+        isOnlyBehindPlugin: true,
         async prepare(file, { cluster }) {
             const onNode = { key: "kubernetes.io/hostname", operator: "In", values: ["w2"] };
             await cluster.api.call("POST", volumesPath, {
