@@ -35,6 +35,7 @@ export class RichStack {
     async start({ runner }: Variant, { sshKeys, files, objects }: Surroundings): Promise<void> {
         const { folder, variables } = this.stack;
         variables.PULUMI_SKIP_CHECKPOINTS = "true";
+        variables.GOGC = "400";
         if (runner === "plugin") {
             addPlugin(folder);
         }

@@ -1,7 +1,7 @@
 import { strict as assert } from "node:assert";
-import { type Format, formatNames, formats, isAtLeast, type Runner } from "./formats";
+import { type Format, type FormatName, formatNames, formats, isAtLeast, type Runner } from "./formats";
 import { nameOf, RichStack, type RichState } from "./richStack";
-import { shapes, type Variant } from "./shapes";
+import { type Shape, shapes, type Variant } from "./shapes";
 import { postponeRenewals, type Resource, readStateFile, type State } from "./stateFile";
 
 /** Steps that change a host's membership or wipe it, and those that begin an adoption. */
@@ -11,7 +11,17 @@ const encryptionKey = "release-encryption-key";
 
 type Keys = Record<string, string>;
 
-/** Tests the first `pulumi up` on each recorded state of a runner, with the settings that it was recorded with. */
+/**
+ * The newest format has each shape with each runner. In earlier ones the runners take turns, so that each format still has
+ * each shape and each of its runners. STATES=all chooses all.
+ */
+function runnersOf(format: FormatName, shape: Shape): Runner[] {
+    const { runners }: Format = formats[format];
+    const turn = formatNames.indexOf(format) + shapes.indexOf(shape);
+    return process.env.STATES === "all" || format === formatNames.at(-1) ? runners : [runners[turn % runners.length]];
+}
+
+/** Tests the first `pulumi up` on the recorded states of a runner, with the settings that it was recorded with. */
 export function describeUpdates(runner: Runner): void {
     describe(`the update of a recorded state with runner: ${runner}`, function () {
         this.timeout(600_000);
@@ -22,8 +32,8 @@ export function describeUpdates(runner: Runner): void {
         });
         afterEach(() => cluster.remove());
 
-        for (const format of formatNames.filter((name) => (formats[name] as Format).runners.includes(runner))) {
-            for (const shape of shapes) {
+        for (const format of formatNames) {
+            for (const shape of shapes.filter((one) => runnersOf(format, one).includes(runner))) {
                 it(`${format}, ${shape}: keeps hosts, keys and add-ons, and plans no further changes`, () =>
                     assertUpdate(cluster, { format, shape, runner }));
             }
