@@ -63,7 +63,7 @@ const integration: Part[] = [
     { ...mocha("cluster", withoutLong("cluster")), ...withLab },
     { ...mocha("states", inParallel("test/states/*.test.ts")), ...withEngine, pieces: [...pulumiPieces, "bundle"] },
     { ...mocha("stories", ["test/simulation/*.test.ts"]), ...withSimulation },
-    { ...mocha("mistakes", ["test/mistakes/*.test.ts"]), ...withEngine },
+    { ...mocha("mistakes", inParallel("test/mistakes/*.test.ts")), ...withEngine },
     { ...mocha("plan", inParallel("test/plan/*.test.ts")), ...withEngine },
     {
         ...mocha("programs", inParallel("test/programs/*.test.ts")),
