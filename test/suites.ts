@@ -66,7 +66,8 @@ const integration: Part[] = [
     { ...mocha("mistakes", inParallel("test/mistakes/*.test.ts")), ...withEngine },
     { ...mocha("plan", inParallel("test/plan/*.test.ts")), ...withEngine },
     {
-        ...mocha("programs", inParallel("test/programs/*.test.ts")),
+        // Three jobs, because several files mostly wait for leases and timeouts.
+        ...mocha("programs", ["--parallel", "--jobs=3", "test/programs/*.test.ts"]),
         tools: ["age", "chattr", "ip", "nginx", "nginx-stream", "shellcheck", ...aptTools],
         pieces: [...pulumiPieces, "bundle"],
     },
