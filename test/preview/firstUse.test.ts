@@ -2,6 +2,7 @@ import { strict as assert } from "node:assert";
 import { setTimeout as sleep } from "node:timers/promises";
 import { shownHostKey } from "../../components/ssh/firstContact";
 import { hostKey as otherKey } from "../support/configs/examples";
+import { withShortPauses } from "../support/engine/shortPauses";
 import { StandInCluster } from "../support/engine/standInCluster";
 import { StandInHosts } from "../support/engine/standInHosts";
 import { freePort } from "../support/port";
@@ -37,7 +38,7 @@ describe("ssh.hostKeys: firstUse", function () {
     it("refuses another key than that in the state, until the instance changes", () => {
         recordOtherKey("w1");
         assert.match(cluster.stack.status().output, /host key mismatch: 127.0.0.21/);
-        assert.match(cluster.stack.up().output, /host key mismatch/);
+        assert.match(withShortPauses(cluster.stack, () => cluster.stack.up()).output, /host key mismatch/);
         configure("b");
         assert.deepEqual(trustedByUp(), ["w1"]);
     });
@@ -48,7 +49,7 @@ describe("ssh.hostKeys: firstUse", function () {
         add("127.0.0.99");
         assert.match(cluster.stack.up().output, /Trusts the host key of w2/);
         recordOtherKey("w2");
-        assert.match(cluster.stack.up().output, /host key mismatch/);
+        assert.match(withShortPauses(cluster.stack, () => cluster.stack.up()).output, /host key mismatch/);
         add("127.0.0.22");
         assert.doesNotMatch(cluster.stack.command("check", "w2").stdout, /mismatch/);
         assert.deepEqual(trustedByUp(), ["w2"]);

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { nameInUrn } from "../../components/pulumi/nameInUrn";
 import { hostStepType, stashType } from "../../components/pulumi/pluginTypes";
 import { withoutResources } from "../support/engine/earlierState";
+import { withShortPauses } from "../support/engine/shortPauses";
 import { StandInCluster } from "../support/engine/standInCluster";
 
 /** Resource in the JSON of `pulumi stack export`. */
@@ -104,7 +105,7 @@ describe("steps of this project's plugin (package/hostStep.ts)", function () {
     it("name the host and the reason if it cannot be reached", () => {
         cluster.configure(cluster.config({}, undefined, ["w1", "w3"]));
         cluster.hosts.switchOff();
-        const { status, output } = cluster.stack.up();
+        const { status, output } = withShortPauses(cluster.stack, () => cluster.stack.up());
         assert.notEqual(status, 0);
         assert.match(output, /w3 does not answer: 127\.0\.0\.23 was not reached in 16 attempts: connect ECONNREFUSED/);
     });
@@ -114,7 +115,7 @@ describe("steps of this project's plugin (package/hostStep.ts)", function () {
         const target = ["--run-program", "--target", "**workers-w1-record", "--target-dependents"];
         const options = ["--yes", "--skip-preview", "--non-interactive", "--color", "never"];
         assert.match(
-            cluster.stack.pulumi(["destroy", ...target, ...options]).output,
+            withShortPauses(cluster.stack, () => cluster.stack.pulumi(["destroy", ...target, ...options])).output,
             /127\.0\.0\.21 was not reached.*\s+If the host will not come back, .*pulumi state delete '\S+workers-w1-record'/,
         );
     });

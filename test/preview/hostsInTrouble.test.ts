@@ -209,16 +209,19 @@ describe("a host in trouble, at a real sshd", () => {
         });
     });
 
-    for (const client of ["the library", "OpenSSH"]) {
-        it(`gets more time from ${client} while its report goes on, but not forever`, async () => {
-            troubled.has("");
-            const { connection } = loginWith(client === "OpenSSH" ? { openSsh: {} } : {});
+    it("gets more time from the library and from OpenSSH while its report goes on, but not forever", async () => {
+        troubled.has("");
+        const assertPatience = async (changes: Partial<Connection>) => {
+            const { connection } = loginWith(changes);
             const runner = new HostRunner({ connect: 10, login: 30, command: 3 });
             const report = (lines) => runner.run(connection, `for i in $(seq ${lines}); do echo $i; sleep 1; done`, "");
             const [slow] = await Promise.all([report(4), assert.rejects(report(20), /did not finish within 12 s/)]);
             assert.equal(slow, "1\n2\n3\n4");
-        });
+        };
+        await Promise.all([assertPatience({}), assertPatience({ openSsh: {} })]);
+    });
 
+    for (const client of ["the library", "OpenSSH"]) {
         it(`is told from one that is off by ${client}`, async () => {
             const failedAt = async (changes: Partial<Connection>) => {
                 const login = loginWith({ ...changes, ...(client === "OpenSSH" && { openSsh: {} }) });

@@ -2,16 +2,9 @@ import { strict as assert } from "node:assert";
 import { spawn } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { shortPauses } from "../support/engine/shortPauses";
 import { StandInCluster } from "../support/engine/standInCluster";
 import { freePort, portAnswers } from "../support/port";
-
-/** The program's pauses between two logins take a tenth of a second. */
-const impatient = `
-const timers = require("node:timers/promises");
-const { setTimeout } = timers;
-timers.setTimeout = (_, ...rest) => setTimeout(100, ...rest);
-module.exports = require("kubeadm-ha/program");
-`;
 
 /** Passes connections to w2 on from one port to another. Without it, w2 is off. */
 const relay = `
@@ -45,7 +38,10 @@ for (const runner of ["command", "plugin"] as const) {
 
         before(async () => {
             cluster = await StandInCluster.start("look");
-            writeFileSync(join(cluster.stack.folder, "index.js"), impatient);
+            writeFileSync(
+                join(cluster.stack.folder, "index.js"),
+                `${shortPauses}module.exports = require("kubeadm-ha/program");`,
+            );
             closed = await freePort("127.0.0.22");
             const power = spawn(process.execPath, ["--eval", relay, `${closed}`, `${cluster.hosts.port}`]);
             try {

@@ -6,6 +6,7 @@ import { judgePlan } from "../../cli/checkPlan/judgement";
 import { joinedMasters, previousCluster } from "../../components/cluster/previousCluster";
 import { stepTypes } from "../../components/pulumi/pluginTypes";
 import { stackOfRelease } from "../support/engine/release";
+import { withShortPauses } from "../support/engine/shortPauses";
 import { operationsOf } from "../support/engine/stack";
 import type { StandInCluster } from "../support/engine/standInCluster";
 import { told } from "../support/engine/told";
@@ -165,7 +166,7 @@ for (const version of ["0.2.0", "0.6.0"]) {
         it("can be followed by a destroy if it fails before it has saved a record", () => {
             const config = cluster.config();
             cluster.configure({ ...config, workers: [{ ...config.workers[0], ssh: { user: "nobody" } }] });
-            assert.match(cluster.stack.up().output, /cannot reach w1/);
+            assert.match(withShortPauses(cluster.stack, () => cluster.stack.up()).output, /cannot reach w1/);
             cluster.configure(config);
             // Those of 0.2.0 have no guard, and nothing else shows a destroy.
             const { output } = destroy("--run-program");
