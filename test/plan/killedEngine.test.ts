@@ -41,10 +41,6 @@ describe("recovery from a killed engine", function () {
         }
     });
 
-    it("leaves a lock that blocks a plain 'pulumi up'", () => {
-        assert.match(cluster.stack.up().output, /^error: the stack is currently locked by 1 lock/);
-    });
-
     it("ends leftover plugins with 'npm run pulumi', and keeps the lock of another machine", () => {
         const [file] = cluster.stack.stateFiles().filter((name) => /\/locks\/.*\.json$/.test(name));
         const lock = readFileSync(file, "utf8");

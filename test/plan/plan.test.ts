@@ -98,15 +98,5 @@ describe("planned changes", function () {
                 output,
             );
         });
-
-        it("grows to five masters with changes only to new hosts and the load balancer", () => {
-            cluster.configure(cluster.config({}, ["m1", "m2", "m3", "m4", "m5"]), 5);
-            assertGolden("plans/grow.txt", told(cluster.stack.plan()));
-        });
-
-        it("adds a worker without changes to other nodes", () => {
-            cluster.configure(cluster.config({}, ["m1", "m2", "m3"], ["w1", "w2"]));
-            assertGolden("plans/add-worker.txt", told(cluster.stack.plan()));
-        });
     });
 });

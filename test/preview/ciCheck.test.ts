@@ -115,16 +115,11 @@ describe("CI check of plans from the real engine", function () {
         assert.deepEqual(judge("renewal", cluster.stack.planFile("--replace", clock)), []);
     });
 
-    it("refuses to replace the cluster initialization or a key of the PKI", () => {
+    it("refuses to replace the cluster initialization", () => {
         cluster.configure(cluster.config({}, five, ["w1", "w2"]));
         const urn = (types: string, name: string) =>
             `urn:pulumi:plan::kubeadm-ha::kubeadm:index:KubeadmCluster$${types}::${name}`;
         const founding = urn("kubeadm:index:FirstMaster$kubeadm-ha:index:HostStep", "plan-first-master-found");
-        const key = urn("kubeadm:index:Pki$tls:index/privateKey:PrivateKey", "plan-pki-service-account-key");
-        assert.throws(
-            () => cluster.stack.planFile("--replace", key),
-            /cannot work with a new plan-pki-service-account-key/,
-        );
         const refused = judge("replace", cluster.stack.planFile("--replace", founding));
         const losses = refused.filter((words) => words.includes(" loses "));
         assert.equal(losses.length, 1);

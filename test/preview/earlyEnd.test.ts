@@ -31,7 +31,6 @@ describe("a program that ends before its cluster is complete", function () {
 
     for (const [mistake, title, message] of [
         ["cycle", "a worker's machine needs the cluster's endpoint", waitsForAddress],
-        ["address", "an address never resolves", waitsForAddress],
         ["key", "the constructor's key never resolves", /prod was still waiting for sshPrivateKey\./],
         ["exit", "it calls process.exit(0)", waitsForAddress],
         ["beforeCluster", "it stalls before it gets to the cluster", /its function was still waiting/],

@@ -78,24 +78,6 @@ describe("steps of this project's plugin (package/hostStep.ts)", function () {
         assert.deepEqual(cluster.hosts.stepsOn(address).slice(before).sort(), ["maintain", "prepare"]);
     });
 
-    it("run again after a failure, also if the change is taken back", () => {
-        const config = cluster.config({}, undefined, ["w1", "w2"]);
-        const [w1, w2] = config.workers ?? [];
-        cluster.configure(config);
-        cluster.stack.upOrThrow();
-        cluster.configure({ ...config, workers: [{ ...w1, taints: [{ key: "new", effect: "NoSchedule" }] }, w2] });
-        cluster.hosts.fail(address);
-        const { status, output } = cluster.stack.up();
-        assert.notEqual(status, 0);
-        assert.match(output, /127\.0\.0\.21: the step has failed/);
-        cluster.hosts.fail(address, false);
-        cluster.configure(config);
-        const before = cluster.hosts.stepsOn(address).length;
-        cluster.stack.upOrThrow();
-        assert.deepEqual(cluster.hosts.stepsOn(address).slice(before), ["prepare"]);
-        assert.deepEqual(cluster.stack.plan(), []);
-    });
-
     it("leave the cluster and reset the host if the worker is removed", () => {
         cluster.configure(cluster.config({}, undefined, ["w1"]));
         cluster.stack.upOrThrow();

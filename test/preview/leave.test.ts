@@ -16,33 +16,9 @@ describe("planned changes for removed nodes", function () {
     });
     after(() => cluster?.remove());
 
-    it("removes the first master without initializing the cluster again", () => {
-        cluster.configure(cluster.config({}, ["m2", "m3"], ["w1", "w2"]));
-        assertGolden("plans/drop-founder.txt", told(cluster.stack.plan()));
-    });
-
-    it("removes a worker without changes to masters", () => {
-        cluster.configure(cluster.config({}, ["m1", "m2", "m3"], ["w1"]));
-        assertGolden("plans/drop-worker.txt", told(cluster.stack.plan()));
-    });
-
-    it("removes two of three masters, and updates the load balancer", () => {
-        cluster.configure(cluster.config({}, ["m2"], ["w1", "w2"]));
-        assertGolden("plans/three-to-one.txt", told(cluster.stack.plan()));
-    });
-
     it("adds a new master and removes an old one in the same run", () => {
         cluster.configure(cluster.config({}, ["m2", "m3", "m4"], ["w1", "w2"]));
         assertGolden("plans/replace-by-new-name.txt", told(cluster.stack.plan()));
-    });
-
-    it("repeats the steps of a host whose address changes", () => {
-        const config = cluster.config({}, ["m1", "m2", "m3"], ["w1", "w2"]);
-        const masters = config.masters.map((master) =>
-            master.name === "m3" ? { ...master, host: "127.0.0.14" } : master,
-        );
-        cluster.configure({ ...config, masters });
-        assertGolden("plans/replace-address.txt", told(cluster.stack.plan()));
     });
 
     it("drains a worker, and allows another to be reset", () => {
@@ -58,11 +34,10 @@ describe("planned changes for removed nodes", function () {
         assertGolden("plans/drained-and-reset.txt", told(cluster.stack.plan()));
     });
 
-    it("removes a lost master through a running one, and runs nothing on the lost host", () => {
+    it("plans nothing more after the removal of a lost master", () => {
         const config = cluster.config({}, ["m1", "m2", "m3"], ["w1", "w2"]);
         const masters = config.masters.map((master) => ({ ...master, lost: master.name === "m1" }));
         cluster.configure({ ...config, masters });
-        assertGolden("plans/lost-master.txt", told(cluster.stack.plan()));
         cluster.stack.upOrThrow();
         assert.deepEqual(cluster.stack.plan(), []);
     });

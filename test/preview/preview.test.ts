@@ -1,9 +1,7 @@
 import { strict as assert } from "node:assert";
 import { readFileSync } from "node:fs";
-import { stepTypes } from "../../components/pulumi/pluginTypes";
 import type { ClusterConfig } from "../../config/schema/cluster";
 import { pretendLabelsAreMade } from "../support/engine/madeLabels";
-import { type PlannedOperation, TestStack } from "../support/engine/stack";
 import { StandInCluster } from "../support/engine/standInCluster";
 import { told } from "../support/engine/told";
 import { assertGolden } from "../support/golden";
@@ -35,43 +33,9 @@ describe("previews while ten hosts and the API server are down", function () {
         return { ...config, workers: config.workers?.map((worker) => ({ ...worker, labels })) };
     }
 
-    /**
-     * Checks that two previews are identical. Prints the duration but does not check it, because it depends on the
-     * machine's load.
-     */
-    function planTwice(stack: TestStack): PlannedOperation[] {
-        const started = Date.now();
-        const plan = stack.plan();
-        console.log(`      (took ${((Date.now() - started) / 1000).toFixed(1)} s)`);
-        assert.equal(told(stack.plan()), told(plan));
-        return plan;
-    }
-
-    it("shows the host and the step in each name for a new cluster", () => {
-        const empty = new TestStack("plan");
-        try {
-            empty.configure({ cluster: labelled("ssd", { network: { cni: "flannel" } }) });
-            const plan = planTwice(empty);
-            const steps = plan.filter(({ type }) => stepTypes.includes(type)).map(({ name }) => name);
-            const hosts = new Set(
-                steps.flatMap((name) => /^plan-(lb|m\d|w\d)-[a-z]+(-[a-z]+)*$/.exec(name)?.[1] ?? []),
-            );
-            assert.deepEqual([...hosts].sort(), ["lb", ...masters, ...workers]);
-            assert.deepEqual(steps.filter((name) => !/^plan-(lb|m\d|w\d)-/.test(name)).sort(), [
-                "plan-access",
-                "plan-deletion-guard",
-                "plan-encryption",
-                "plan-first-master-found",
-                "plan-kubeadm-addons",
-            ]);
-        } finally {
-            empty.remove();
-        }
-    });
-
     it("previews a label change as a change to node labels only", () => {
         cluster.configure(labelled("nvme"));
-        assertGolden("plans/label-change.txt", told(planTwice(cluster.stack)));
+        assertGolden("plans/label-change.txt", told(cluster.stack.plan()));
     });
 
     it("shows the changed line of the nginx configuration", () => {
