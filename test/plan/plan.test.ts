@@ -1,7 +1,12 @@
 import { strict as assert } from "node:assert";
+import { join } from "node:path";
+import { checkPlan } from "../../cli/checkPlan/checkPlan";
+import { partsOf } from "../../cli/checkPlan/part";
+import { readPlan } from "../../cli/checkPlan/plan";
 import { StandInCluster } from "../support/engine/standInCluster";
 import { told } from "../support/engine/told";
 import { assertGolden } from "../support/golden";
+import { UserCas } from "../support/pki/userCas";
 
 describe("planned changes", function () {
     this.timeout(300_000);
@@ -78,6 +83,13 @@ describe("planned changes", function () {
                     "",
                 ].join("\n"),
             );
+        });
+
+        it("refuses in CI to switch to user-provided CAs", () => {
+            const external = new UserCas(join(cluster.stack.folder, "cas")).config;
+            cluster.configure(cluster.config({ pki: { external } }));
+            const findings = checkPlan(partsOf(readPlan(cluster.stack.planFile()).resources));
+            assert.match(findings[0].words, /^the PKI loses .*plan-pki-kubernetes-ca/);
         });
 
         it("plans no changes if the stack is renamed", () => {

@@ -47,8 +47,9 @@ describe("planned changes for an adopted cluster", function () {
 
     it("removes the adopted master, and keeps the PKI", () => {
         declare(["m2", "m3"], "m2");
-        assertGolden("plans/drop-adopted.txt", told(operationsOf(cluster.stack.planFile())));
-        assert.deepEqual(judge(), ["master plan-m1 leaves the cluster"]);
+        const plan = cluster.stack.planFile();
+        assertGolden("plans/drop-adopted.txt", told(operationsOf(plan)));
+        assert.deepEqual(judge(plan), ["master plan-m1 leaves the cluster"]);
     });
 
     it("becomes managed with the same PKI, but not while a node joins, and does not go back", () => {
@@ -76,8 +77,8 @@ describe("planned changes for an adopted cluster", function () {
     });
 
     /** Reasons for which CI refuses the plan. */
-    function judge(): string[] {
-        return checkPlan(partsOf(readPlan(cluster.stack.planFile()).resources)).map(({ words }) => words);
+    function judge(plan = cluster.stack.planFile()): string[] {
+        return checkPlan(partsOf(readPlan(plan).resources)).map(({ words }) => words);
     }
 
     function declare(names: string[], adopted?: string, changes = {}): void {

@@ -2,7 +2,7 @@ import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
 import { copyFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Run } from "../support/engine/stack";
+import type { Run, TestStack } from "../support/engine/stack";
 import { StandInCluster } from "../support/engine/standInCluster";
 
 describe("a program that ends before its cluster is complete", function () {
@@ -23,7 +23,7 @@ describe("a program that ends before its cluster is complete", function () {
         cluster.stack.variables.MISTAKE = undefined;
         cluster.stack.upOrThrow();
         state = cluster.stack.export();
-        resources = urnsIn(state);
+        resources = urnsIn(cluster.stack);
     });
     after(() => cluster?.remove());
 
@@ -71,7 +71,7 @@ describe("a program that ends before its cluster is complete", function () {
         const commands = hosts.commands();
         stack.variables.MISTAKE = mistake;
         const { status, output } = up();
-        const remaining = urnsIn(stack.export());
+        const remaining = urnsIn(stack);
         if (remaining.length < resources.length) {
             stack.import(state); // for the next test
         }
@@ -83,7 +83,7 @@ describe("a program that ends before its cluster is complete", function () {
 });
 
 /** Those of the cluster. */
-function urnsIn(state: string): string[] {
-    const urns: string[] = JSON.parse(state).deployment.resources.map(({ urn }) => urn);
+function urnsIn(stack: TestStack): string[] {
+    const urns: string[] = JSON.parse(stack.stateFile()).checkpoint.latest.resources.map(({ urn }) => urn);
     return urns.filter((urn) => urn.includes("::prod")).sort();
 }

@@ -111,22 +111,3 @@ describe("planned changes with user-provided CAs", function () {
         return checkPlan(partsOf(readPlan(plan).resources)).map(({ words }) => words);
     }
 });
-
-describe("planned changes for an existing cluster with Pulumi's CAs", function () {
-    this.timeout(300_000);
-
-    let cluster: StandInCluster;
-    before(async () => {
-        cluster = await StandInCluster.start("plan");
-        cluster.configure(cluster.config());
-        cluster.stack.upOrThrow();
-    });
-    after(() => cluster?.remove());
-
-    it("refuses in CI to switch to user-provided CAs", () => {
-        const external = new UserCas(join(cluster.stack.folder, "cas")).config;
-        cluster.configure(cluster.config({ pki: { external } }));
-        const findings = checkPlan(partsOf(readPlan(cluster.stack.planFile()).resources));
-        assert.match(findings[0].words, /^the PKI loses .*plan-pki-kubernetes-ca/);
-    });
-});

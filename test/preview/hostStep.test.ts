@@ -62,26 +62,24 @@ describe("steps of this project's plugin (package/hostStep.ts)", function () {
         assert.deepEqual(cluster.stack.plan(), []);
     });
 
-    it("run again on a worker with a new address, which must have joined", () => {
+    it("run again on a worker with a new host key, which may have been reinstalled, and on one with a new address", () => {
         const { workers = [], ...rest } = cluster.config({}, undefined, ["w1", "w2"]);
         const [w1, w2] = workers;
-        cluster.configure({ ...rest, workers: [{ ...w1, host: "127.0.0.29" }, w2] });
-        cluster.stack.upOrThrow();
-        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.29").sort(), ["maintain", "prepare"]);
-    });
-
-    it("run again on a worker with a new host key, which may have been reinstalled", () => {
-        const { workers = [], ...rest } = cluster.config({}, undefined, ["w1", "w2"]);
         const before = cluster.hosts.stepsOn(address).length;
-        cluster.configure({ ...rest, workers: [{ ...workers[0], hostKey: cluster.hosts.otherHostKey }, workers[1]] });
+        const changed = [
+            { ...w1, hostKey: cluster.hosts.otherHostKey },
+            { ...w2, host: "127.0.0.29" },
+        ];
+        cluster.configure({ ...rest, workers: changed });
         cluster.stack.upOrThrow();
         assert.deepEqual(cluster.hosts.stepsOn(address).slice(before).sort(), ["maintain", "prepare"]);
+        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.29").sort(), ["maintain", "prepare"]);
     });
 
     it("leave the cluster and reset the host if the worker is removed", () => {
         cluster.configure(cluster.config({}, undefined, ["w1"]));
         cluster.stack.upOrThrow();
-        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.22").slice(-2), ["leave", "reset"]);
+        assert.deepEqual(cluster.hosts.stepsOn("127.0.0.29").slice(-2), ["leave", "reset"]);
     });
 
     it("name the host and the reason if it cannot be reached", () => {

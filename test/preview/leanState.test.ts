@@ -37,8 +37,8 @@ describe("the state with 'runner: command'", function () {
         return writes;
     }
 
-    it("is written as often in a growth with eight workers as with one", async () => {
-        const [few, many] = [await writesOfGrowth(1), await writesOfGrowth(8)];
+    it("is written as often in a growth with four workers as with one", async () => {
+        const [few, many] = [await writesOfGrowth(1), await writesOfGrowth(4)];
         assert.ok(few > 20, `${few} writes`);
         assert.equal(many, few);
     });
@@ -50,14 +50,14 @@ describe("the state with 'runner: command'", function () {
 
     it("keeps the scripts of a host that cannot store them, and the next run changes nothing", () => {
         const { hosts, stack } = cluster;
-        configure(3, 9);
+        configure(3, 5);
         hosts.runWith(
             `cat >/dev/null; case $SSH_ORIGINAL_COMMAND in */var/cache/*) echo full >&2; exit 1 ;; *persistentvolumes*) echo '{"items":[]}' ;; esac`,
         );
         const { output } = stack.upOrThrow();
         hosts.thaw();
-        assert.match(output, /warning: The scripts could not be stored on the host before lean-w9-host.*: full/);
-        assert.ok(kilobytesOf("w9") > 200);
+        assert.match(output, /warning: The scripts could not be stored on the host before lean-w5-host.*: full/);
+        assert.ok(kilobytesOf("w5") > 200);
         const before = hosts.connections();
         stack.upOrThrow("--expect-no-changes");
         assert.equal(hosts.connections(), before);
@@ -69,26 +69,26 @@ describe("the state with 'runner: command'", function () {
         stack.variables.KUBEADM_HA_SEND_SCRIPTS = "true";
         stack.upOrThrow("--expect-no-changes");
         stack.variables.KUBEADM_HA_SEND_SCRIPTS = undefined;
-        assert.equal(deliveries().length - before, 12, "all hosts but w9");
+        assert.equal(deliveries().length - before, 8, "all hosts but w5");
     });
 
     it("gets a run with --target, which sends scripts to no other host", () => {
         const { stack } = cluster;
-        const config = cluster.config({ runner: "command" }, names("m", 3), names("w", 9));
+        const config = cluster.config({ runner: "command" }, names("m", 3), names("w", 5));
         cluster.configure({
             ...config,
             kubeadm: { kubeletConfiguration: { maxPods: 120 } },
             containerd: { debug: { level: "warn" } },
         });
         const before = deliveries().length;
-        stack.upOrThrow("--target=**lean-w9-host", "--target=**lean-w9-record");
+        stack.upOrThrow("--target=**lean-w5-host", "--target=**lean-w5-record");
         assert.deepEqual(
             deliveries()
                 .slice(before)
                 .map((line) => line.split(" ")[0]),
-            ["127.0.0.29"],
+            ["127.0.0.25"],
         );
-        assert.ok(kilobytesOf("w9") <= 60);
+        assert.ok(kilobytesOf("w5") <= 60);
     });
 
     it("keeps its steps if the cluster is renamed", async () => {

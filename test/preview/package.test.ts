@@ -23,11 +23,11 @@ describe("Pulumi package", function () {
 
     it("plans a cluster on machines whose addresses are not known yet", () => {
         cluster.configure(cluster.config({ workers: [{ ...cluster.config().workers[0], instance: "a" }] }));
-        const names = cluster.stack.plan().map(({ name }) => name);
+        const plan = cluster.stack.planAsDiff();
         for (const name of ["m1-machine", "prod-first-master-found", "prod-m3-join", "prod-w1-join"]) {
-            assert.ok(names.includes(name), `${name} is not in ${names}`);
+            assert.ok(plan.includes(`::${name}]`), `${name} is not in ${plan}`);
         }
-        assert.match(cluster.stack.planAsDiff(), /masters\[0\]\.host.* are not known yet/);
+        assert.match(plan, /masters\[0\]\.host.* are not known yet/);
     });
 
     it("creates machines and cluster in one run, and removes a node before its machine", () => {
