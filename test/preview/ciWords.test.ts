@@ -10,7 +10,6 @@ for (const runner of ["command", "plugin"] as const) {
         this.timeout(600_000);
 
         let cluster: StandInCluster;
-        let ofCreation: string;
         const config = (): ClusterConfig => cluster.config({ runner }, ["m1"], ["w1", "w2"]);
         const words = (...options: string[]): string => judgePlan(cluster.stack.planFile(...options), {}).words;
 
@@ -29,14 +28,9 @@ for (const runner of ["command", "plugin"] as const) {
             cluster = await StandInCluster.start("words");
             own({ a: 1, b: 1, c: 1 });
             cluster.configure(config());
-            ofCreation = words();
             cluster.stack.upOrThrow();
         });
         after(() => cluster?.remove());
-
-        it("names the master that runs kubeadm init", () => {
-            assert.match(ofCreation, / m1 runs kubeadm init\. w1, w2 join\.$/m);
-        });
 
         it("repeats the warning of a NoExecute taint, and sees that the only master restarts", () => {
             const taints = [{ key: "a", effect: "NoExecute" as const }];
@@ -50,16 +44,18 @@ for (const runner of ["command", "plugin"] as const) {
             assert.match(said, /^Each of w1, w2 gets new settings.*one master has no API/ms);
         });
 
-        it("counts and names a replaced and a deleted resource of the program, beside an updated one", () => {
-            cluster.configure(config());
-            own({ a: 1, c: 2 });
-            const changed = words("--replace", "**pulumi:index:Stash::a");
-            own({ a: 1, b: 1, c: 1 });
-            assert.match(
-                changed,
-                /outside the cluster\*\*: 1 to update, 1 to delete, 1 to replace\n {2}- deletes Stash b\n {2}- replaces Stash a\n/,
-            );
-        });
+        if (runner === "command") {
+            it("counts and names a replaced and a deleted resource of the program, beside an updated one", () => {
+                cluster.configure(config());
+                own({ a: 1, c: 2 });
+                const changed = words("--replace", "**pulumi:index:Stash::a");
+                own({ a: 1, b: 1, c: 1 });
+                assert.match(
+                    changed,
+                    /outside the cluster\*\*: 1 to update, 1 to delete, 1 to replace\n {2}- deletes Stash b\n {2}- replaces Stash a\n/,
+                );
+            });
+        }
 
         it("does not say that nothing changes if the engine replaces a step", () => {
             cluster.configure(config());

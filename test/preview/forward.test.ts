@@ -22,17 +22,21 @@ for (const runner of ["command", "plugin"] as const) {
             assert.match(judgePlan(cluster.stack.planFile(), {}).words, /^lb is set up; opens port 80\.$/m);
         });
 
-        it("puts a backend on standby for its upgrade", () => {
-            configure();
-            cluster.stack.upOrThrow();
-            const earlier = cluster.hosts.commands().length;
-            configure({ kubernetesVersion: "1.37.3" });
-            assert.doesNotMatch(cluster.stack.upOrThrow().output, /was not told/);
-            const commands = cluster.hosts.commands().slice(earlier).join("\n");
-            assert.deepEqual(
-                [...commands.matchAll(/^(\S+) .*\/step (standby.*|maintain)/gm)].map(([, on, step]) => `${on} ${step}`),
-                ["127.0.0.11 maintain", "127.0.0.10 standby w1", "127.0.0.21 maintain", "127.0.0.10 standby"],
-            );
-        });
+        if (runner === "command") {
+            it("puts a backend on standby for its upgrade", () => {
+                configure();
+                cluster.stack.upOrThrow();
+                const earlier = cluster.hosts.commands().length;
+                configure({ kubernetesVersion: "1.37.3" });
+                assert.doesNotMatch(cluster.stack.upOrThrow().output, /was not told/);
+                const commands = cluster.hosts.commands().slice(earlier).join("\n");
+                assert.deepEqual(
+                    [...commands.matchAll(/^(\S+) .*\/step (standby.*|maintain)/gm)].map(
+                        ([, on, step]) => `${on} ${step}`,
+                    ),
+                    ["127.0.0.11 maintain", "127.0.0.10 standby w1", "127.0.0.21 maintain", "127.0.0.10 standby"],
+                );
+            });
+        }
     });
 }

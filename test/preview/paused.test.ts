@@ -57,16 +57,18 @@ for (const runner of ["command", "plugin"] as const) {
             );
         });
 
-        it("cannot miss a new endpoint, a late phase of a CA rotation, or a new disk", () => {
-            const entries = { ...paused, w1: { paused: true, instance: "second" } };
-            configure({ ...later, endpoint: "127.0.0.99:6443", pki: { rotate: "sign" } }, entries);
-            const { status, output } = cluster.stack.pulumi(["preview"]);
-            assert.notEqual(status, 0);
-            assert.match(
-                output,
-                /w1: .* this phase of the CA rotation.*w1: .* new endpoint.*w1: .* a new instance.*'lost: true'/s,
-            );
-        });
+        if (runner === "command") {
+            it("cannot miss a new endpoint, a late phase of a CA rotation, or a new disk", () => {
+                const entries = { ...paused, w1: { paused: true, instance: "second" } };
+                configure({ ...later, endpoint: "127.0.0.99:6443", pki: { rotate: "sign" } }, entries);
+                const { status, output } = cluster.stack.pulumi(["preview"]);
+                assert.notEqual(status, 0);
+                assert.match(
+                    output,
+                    /w1: .* this phase of the CA rotation.*w1: .* new endpoint.*w1: .* a new instance.*'lost: true'/s,
+                );
+            });
+        }
 
         if (runner === "command") {
             it("leave in the usual order if their entries are removed", () => {

@@ -49,12 +49,14 @@ for (const runner of ["command", "plugin"]) {
             assert.equal(cluster.stack.stateFile().includes("pulumi:providers:kubeadm-ha"), runner === "plugin");
         });
 
-        it("undoes the failed join of a master", () => {
-            configure({}, ["w1"], { masters: cluster.config({}, ["m1", "m2"]).masters });
-            failsAt("m2", "join");
-            configure();
-            assert.deepEqual(up().m2, ["leave", "reset"]);
-        });
+        if (runner === "plugin") {
+            it("undoes the failed join of a master", () => {
+                configure({}, ["w1"], { masters: cluster.config({}, ["m1", "m2"]).masters });
+                failsAt("m2", "join");
+                configure();
+                assert.deepEqual(up().m2, ["leave", "reset"]);
+            });
+        }
 
         it("resets a worker whose join has failed", () => {
             configure({}, ["w1", "w2"]);
@@ -90,12 +92,14 @@ for (const runner of ["command", "plugin"]) {
             assert.deepEqual(cluster.stack.plan(), []);
         });
 
-        it("uncordons a node whose drain has failed", () => {
-            configure({ drained: true });
-            failsAt("w1", "drain");
-            configure();
-            assert.deepEqual(up().w1, ["uncordon"]);
-        });
+        if (runner === "command") {
+            it("uncordons a node whose drain has failed", () => {
+                configure({ drained: true });
+                failsAt("w1", "drain");
+                configure();
+                assert.deepEqual(up().w1, ["uncordon"]);
+            });
+        }
 
         it("updates a worker again that --target has reached before the masters", () => {
             configure({}, ["w1"], { kubeadm: { kubeletConfiguration: { maxPods: 200 } } });
@@ -111,23 +115,25 @@ for (const runner of ["command", "plugin"]) {
             assert.deepEqual(up("--exclude", "**-m1-**").w1, []);
         });
 
-        it("removes a master that is lost again after a failed run without the mark, also at a later try", () => {
-            const [m1, m2] = cluster.config({}, ["m1", "m2"]).masters;
-            const configureM2 = (ofM2) => configure({}, ["w1"], { masters: [m1, { ...m2, ...ofM2 }] });
-            const removals = () => up().m1.filter((step) => step === "forget").length;
-            configureM2({});
-            up();
-            configureM2({ lost: true });
-            assert.equal(removals(), 1);
-            configureM2({});
-            failsAt("m2", "join");
-            configureM2({ lost: true });
-            failsAt("m1", "forget", "exit 1", "--target", "**-m2-**");
-            assert.equal(removals(), 1);
-            assert.deepEqual(cluster.stack.plan(), []);
-            configure();
-            assert.deepEqual(up().m2, []);
-        });
+        if (runner === "command") {
+            it("removes a master that is lost again after a failed run without the mark, also at a later try", () => {
+                const [m1, m2] = cluster.config({}, ["m1", "m2"]).masters;
+                const configureM2 = (ofM2) => configure({}, ["w1"], { masters: [m1, { ...m2, ...ofM2 }] });
+                const removals = () => up().m1.filter((step) => step === "forget").length;
+                configureM2({});
+                up();
+                configureM2({ lost: true });
+                assert.equal(removals(), 1);
+                configureM2({});
+                failsAt("m2", "join");
+                configureM2({ lost: true });
+                failsAt("m1", "forget", "exit 1", "--target", "**-m2-**");
+                assert.equal(removals(), 1);
+                assert.deepEqual(cluster.stack.plan(), []);
+                configure();
+                assert.deepEqual(up().m2, []);
+            });
+        }
 
         it("creates nothing again for a new SSH key", () => {
             loginKey = "next";

@@ -64,12 +64,14 @@ for (const runner of ["command", "plugin"] as const) {
             assert.deepEqual(cluster.stack.plan(), []);
         });
 
-        it("removes a worker, and leaves no difference", () => {
-            configure(["m1", "m2"], ["w1"]);
-            saveAndApply();
-            assert.deepEqual(runsOf("leave", "127.0.0.22"), [1]);
-            const { output } = cluster.stack.pulumiOrThrow(["preview", "--diff", "--expect-no-changes"]);
-            assert.doesNotMatch(output, /newestConfig/);
-        });
+        if (runner === "command") {
+            it("removes a worker, and leaves no difference", () => {
+                configure(["m1", "m2"], ["w1"]);
+                saveAndApply();
+                assert.deepEqual(runsOf("leave", "127.0.0.22"), [1]);
+                const { output } = cluster.stack.pulumiOrThrow(["preview", "--diff", "--expect-no-changes"]);
+                assert.doesNotMatch(output, /newestConfig/);
+            });
+        }
     });
 }
