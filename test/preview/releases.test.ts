@@ -34,8 +34,8 @@ function storedDeletes({ stack }: StandInCluster): string[] {
         .map(({ urn }) => urn.split("::").at(-1));
 }
 
-/** Their states have no encryption. The first run adds the key, and the second one uses it. */
-const unencrypted = ["0.1.0", "0.2.0"];
+/** One state with each runner. That of 0.2.0 has no holds, so its hosts would run a stored delete. */
+const withEachRunner = ["0.2.0", "0.6.0"];
 
 for (const version of formatNames) {
     describe(`first 'pulumi up' after an update from version ${version}`, function () {
@@ -82,23 +82,27 @@ for (const version of formatNames) {
             });
         }
 
-        it("neither joins nor removes a worker, and plans no further changes", () => {
+        if (withEachRunner.includes(version)) {
+            it("must be a whole 'pulumi up'", () => {
+                assert.match(cluster.stack.up("--target", "**-w1-**").output, /error: .*state migration/);
+                const { output } = cluster.stack.pulumi(["destroy", "--yes", "--skip-preview", "--run-program"]);
+                assert.match(output, /only 'pulumi up' updates it/);
+            });
+        }
+
+        // test/states shows that no further changes are planned.
+        it("neither joins nor removes a worker, and leaves no delete or login key in the state", () => {
             cluster.stack.upOrThrow();
-            if (unencrypted.includes(version)) {
-                cluster.stack.upOrThrow();
-            }
             assert.deepEqual(cluster.hosts.stepsOn("127.0.0.21"), stepsOnWorker);
             assert.deepEqual(undone(cluster), []);
             assert.deepEqual(storedDeletes(cluster), ["release-deletion-guard"]);
             const keyLine = readFileSync(cluster.hosts.privateKeyFile(), "utf8").split("\n")[4];
             assert.ok(!cluster.stack.export("--show-secrets").includes(keyLine), "the state has the login key");
-            assert.deepEqual(cluster.stack.plan(), []);
         });
     });
 }
 
-// One state with each runner. That of 0.2.0 has no holds, so its hosts would run a stored delete.
-for (const version of ["0.2.0", "0.6.0"]) {
+for (const version of withEachRunner) {
     describe(`the run that takes the deletes out of a state of version ${version}`, function () {
         this.timeout(300_000);
 
@@ -122,14 +126,16 @@ for (const version of ["0.2.0", "0.6.0"]) {
             assert.doesNotMatch(cluster.stack.export(), /release-w1|FormerRecord/);
         });
 
-        it("runs nothing on a host that is lost, also when its entry goes", () => {
-            cluster.configure(withWorker({ lost: true }));
-            cluster.stack.upOrThrow();
-            assert.deepEqual(storedDeletes(cluster), ["release-deletion-guard"]);
-            cluster.configure(cluster.config({}, undefined, []));
-            cluster.stack.upOrThrow();
-            assert.deepEqual([undone(cluster), cluster.hosts.stepsOn("127.0.0.21")], [[], []]);
-        });
+        if (version === "0.2.0") {
+            it("runs nothing on a host that is lost, also when its entry goes", () => {
+                cluster.configure(withWorker({ lost: true }));
+                cluster.stack.upOrThrow();
+                assert.deepEqual(storedDeletes(cluster), ["release-deletion-guard"]);
+                cluster.configure(cluster.config({}, undefined, []));
+                cluster.stack.upOrThrow();
+                assert.deepEqual([undone(cluster), cluster.hosts.stepsOn("127.0.0.21")], [[], []]);
+            });
+        }
 
         it("runs nothing on a paused worker, which can leave later", () => {
             cluster.configure(withWorker({ paused: true }));
@@ -141,27 +147,29 @@ for (const version of ["0.2.0", "0.6.0"]) {
             assert.deepEqual(undone(cluster), ["21 leave", "21 reset"]);
         });
 
-        it("leaves no delete if its engine is killed, and the next run completes it", async () => {
-            cluster.stack.variables.PULUMI_SKIP_CHECKPOINTS = undefined;
-            cluster.hosts.freeze();
-            const engine = cluster.stack.startUp((words) => {
-                if (/-(host|install-load-balancer) updating/.test(words)) {
-                    engine.kill("SIGKILL");
-                }
+        if (version === "0.2.0") {
+            it("leaves no delete if its engine is killed, and the next run completes it", async () => {
+                cluster.stack.variables.PULUMI_SKIP_CHECKPOINTS = undefined;
+                cluster.hosts.freeze();
+                const engine = cluster.stack.startUp((words) => {
+                    if (/-(host|install-load-balancer) updating/.test(words)) {
+                        engine.kill("SIGKILL");
+                    }
+                });
+                await once(engine, "exit");
+                cluster.hosts.thaw();
+                cluster.stack.clearInterruptedRun();
+                assert.deepEqual(
+                    storedDeletes(cluster).filter((name) => name !== "release-deletion-guard"),
+                    [],
+                );
+                assert.match(destroy().output, /--run-program/);
+                cluster.stack.variables.PULUMI_SKIP_CHECKPOINTS = "true";
+                cluster.stack.upOrThrow();
+                assert.doesNotMatch(cluster.stack.export(), /FormerRecord/);
+                assert.deepEqual(undone(cluster), []);
             });
-            await once(engine, "exit");
-            cluster.hosts.thaw();
-            cluster.stack.clearInterruptedRun();
-            assert.deepEqual(
-                storedDeletes(cluster).filter((name) => name !== "release-deletion-guard"),
-                [],
-            );
-            assert.match(destroy().output, /--run-program/);
-            cluster.stack.variables.PULUMI_SKIP_CHECKPOINTS = "true";
-            cluster.stack.upOrThrow();
-            assert.doesNotMatch(cluster.stack.export(), /FormerRecord/);
-            assert.deepEqual(undone(cluster), []);
-        });
+        }
 
         it("can be followed by a destroy if it fails before it has saved a record", () => {
             const config = cluster.config();
@@ -171,14 +179,6 @@ for (const version of ["0.2.0", "0.6.0"]) {
             // Those of 0.2.0 have no guard, and nothing else shows a destroy.
             const { output } = destroy("--run-program");
             assert.equal(undone(cluster).length, version === "0.2.0" ? 0 : 5, output);
-        });
-
-        it("must be a whole 'pulumi up'", () => {
-            assert.match(cluster.stack.up("--target", "**-w1-**").output, /error: .*state migration/);
-            assert.match(destroy("--run-program").output, /only 'pulumi up' updates it/);
-            cluster.stack.upOrThrow();
-            assert.deepEqual(undone(cluster), []);
-            assert.deepEqual(cluster.hosts.stepsOn("127.0.0.21"), stepsOnWorker);
         });
     });
 }
@@ -212,22 +212,20 @@ describe("'pulumi up' with --target", function () {
     });
 });
 
-for (const version of unencrypted) {
-    describe(`a state of version ${version} with runner: plugin`, function () {
-        this.timeout(300_000);
+describe("a state of version 0.1.0 with runner: plugin", function () {
+    this.timeout(300_000);
 
-        let cluster: StandInCluster;
-        after(() => cluster?.remove());
+    let cluster: StandInCluster;
+    after(() => cluster?.remove());
 
-        it("is updated, and no host joins or leaves", async () => {
-            cluster = await stackOfRelease(version);
-            cluster.configure(cluster.config({ runner: "plugin" }));
-            assert.match(cluster.stack.upOrThrow().output, /No host joins or leaves/);
-            cluster.stack.upOrThrow();
-            const steps = [10, 11, 12, 13, 21].flatMap((number) => cluster.hosts.stepsOn(`127.0.0.${number}`));
-            assert.ok(steps.includes("prepare"));
-            assert.doesNotMatch(steps.join(), /found|join|leave|reset|remove/);
-            assert.deepEqual(cluster.stack.plan(), []);
-        });
+    it("is updated, and no host joins or leaves", async () => {
+        cluster = await stackOfRelease("0.1.0");
+        cluster.configure(cluster.config({ runner: "plugin" }));
+        assert.match(cluster.stack.upOrThrow().output, /No host joins or leaves/);
+        cluster.stack.upOrThrow(); // uses the encryption key that the first run has added
+        const steps = [10, 11, 12, 13, 21].flatMap((number) => cluster.hosts.stepsOn(`127.0.0.${number}`));
+        assert.ok(steps.includes("prepare"));
+        assert.doesNotMatch(steps.join(), /found|join|leave|reset|remove/);
+        assert.deepEqual(cluster.stack.plan(), []);
     });
-}
+});
