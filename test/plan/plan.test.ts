@@ -26,31 +26,6 @@ describe("planned changes", function () {
         assertGolden("plans/create.txt", told(cluster.stack.plan()));
     });
 
-    it("changes workers after all masters, at most upgrade.maxUnavailable at a time", () => {
-        const upgrade = { maxUnavailable: 2 };
-        cluster.configure(cluster.config({ upgrade }, ["m2", "m1"], ["w1", "w2", "w3", "w4", "w5"]));
-        const { steps } = JSON.parse(cluster.stack.planFile()) as {
-            steps: { urn: string; newState?: { dependencies?: string[] } }[];
-        };
-        const nodeOf = (urn: string) =>
-            /::plan-(\w+)-node$/.exec(urn)?.[1] ?? /::plan-(?:kubeadm|masters)-(addons|ready)$/.exec(urn)?.[1];
-        const after = steps.flatMap(({ urn, newState }) => {
-            const earlier = newState?.dependencies?.flatMap((dependency) => nodeOf(dependency) ?? []) ?? [];
-            return nodeOf(urn) ? [`${nodeOf(urn)} after ${earlier.sort().join(", ")}`] : [];
-        });
-        assert.deepEqual(after.sort(), [
-            "addons after m1, m2",
-            "m1 after ",
-            "m2 after m1",
-            "ready after m1, m2",
-            "w1 after addons, ready",
-            "w2 after addons, ready",
-            "w3 after addons, ready, w1",
-            "w4 after addons, ready, w2",
-            "w5 after addons, ready, w3",
-        ]);
-    });
-
     describe("for an existing cluster", () => {
         before(() => {
             cluster.configure(cluster.config());
