@@ -63,9 +63,12 @@ export function testHealthCheck(masters: string[], made: () => LabCluster): void
         const { failures, violations, writes, slowest } = await writer.stop();
         const clients = new Set(failures.map((failure) => failure.split(" ")[1]));
         // The load balancer closes a silent master's connections after 8 s. The client repeats a request only on a reused one.
+        // A new one may have been in its TLS handshake.
         assert.ok(
             failures.length === clients.size &&
-                failures.every((words) => /no answer in 10 s|socket hang up/.test(words)),
+                failures.every((words) =>
+                    /no answer in 10 s|socket hang up|disconnected before secure TLS/.test(words),
+                ),
             failures.join("\n"),
         );
         assert.deepEqual(violations, []);
