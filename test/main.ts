@@ -9,9 +9,10 @@ const description = `Runs the tests. With names, it runs only those.
 
 npm test [-- NAME…]                  needs no root, and builds nothing: ${titlesOf(suites.quick)}
 npm run lint                         only the linter and the types
-npm run test:hosts                   all tests of whole steps, including the slow ones
+npm run test:hosts                   the tests of whole steps
 npm run test:integration [-- NAME…]  slow tests, real programs and lab hosts: ${titlesOf(suites.integration)}
 npm test -- all                      both npm test and test:integration
+npm run test:full [-- NAME…]         the same with all variants, as a release needs them: ${titlesOf(suites.full)}
 npm run test:long [-- NAME…]         the scenarios on clusters: ${titlesOf(suites.long)}
                                      parts of them: ${titlesOf(withinScenarios)}`;
 
@@ -36,7 +37,7 @@ async function main(): Promise<number> {
     process.stdout.write(reports.join(""));
     if (suite === "quick" && names.length === 0) {
         console.log(
-            "\nThe slow step tests and unit tests, which need no root either: npm run test:integration -- slow steps",
+            "\nThe slow unit tests and the step tests, which need no root either: npm run test:integration -- slow steps",
         );
         console.log("These and the tests that need the Pulumi engine, kubeadm, sshd or root: npm run test:integration");
     }

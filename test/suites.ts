@@ -24,11 +24,8 @@ interface Part extends Stage {
 const bin = (name: string) => join(projectFolder, "node_modules", ".bin", name);
 const inParallel = (files: string) => ["--parallel", "--jobs=2", files];
 const onAllCores = (args: string[]) => ["--parallel", `--jobs=${Math.min(availableParallelism(), 8)}`, ...args];
-const withoutLong = (name: string) => [`test/cluster/${name}.test.ts`, "--grep", "@long", "--invert"];
 const stepTests = inParallel("test/steps/*.test.ts");
-// In parallel, mocha would fail for each file without such a test.
-const withPoints = ["--grep=@points", "--no-fail-zero"];
-const quickTests = ["test/steps/*.test.ts", "test/unit/**/*.test.ts", ...slowTests.map((files) => `--ignore=${files}`)];
+const quickTests = ["test/unit/**/*.test.ts", ...slowTests.map((files) => `--ignore=${files}`)];
 
 const sshTools: BuildTool[] = ["sshd", "ssh-keygen", "ssh-agent"];
 const aptTools: BuildTool[] = ["gpg", "dpkg-deb", "apt-ftparchive"];
@@ -52,32 +49,50 @@ const staticChecks: Part[] = [
 
 const quick: Part[] = [...staticChecks, mocha("mocha", onAllCores(quickTests))];
 
-/** CI skips the last stages if it runs out of time. So the guards of data and a real cluster come first, and our own tools last. */
-const integration: Part[] = [
-    mocha("slow", onAllCores([...slowTests, ...withPoints, "--invert"])),
-    { ...onShellScripts("shellcheck", () => "shellcheck", ["--shell=bash"]), tools: ["git", "shellcheck"] },
-    {
-        ...onShellScripts("shfmt", () => join(pieceFolder("shfmt"), "bin", "shfmt"), ["-i", "2", "-ci", "-bn", "-d"]),
-        pieces: ["shfmt"],
-    },
-    { ...mocha("cluster", withoutLong("cluster")), ...withLab },
-    { ...mocha("states", inParallel("test/states/*.test.ts")), ...withEngine, pieces: [...pulumiPieces, "bundle"] },
-    { ...mocha("stories", ["test/simulation/*.test.ts"]), ...withSimulation },
-    { ...mocha("mistakes", inParallel("test/mistakes/*.test.ts")), ...withEngine },
-    { ...mocha("plan", inParallel("test/plan/*.test.ts")), ...withEngine },
-    {
-        // Three jobs, because several files mostly wait for leases and timeouts.
-        ...mocha("programs", ["--parallel", "--jobs=3", "test/programs/*.test.ts"]),
-        tools: ["age", "chattr", "ip", "nginx", "nginx-stream", "shellcheck", ...aptTools],
-        pieces: [...pulumiPieces, "bundle"],
-    },
-    { ...mocha("preview", inParallel("test/preview/*.test.ts")), ...withEngine },
-    { ...mocha("external-etcd", withoutLong("packages")), ...withLab },
-    { ...mocha("outside", ["test/outside/*.test.ts"]), ...withLab },
-    { ...mocha("lab", ["test/lab/*.test.ts"]), ...withLab },
-    { ...goModule("command-plugin", "toolchain/command-plugin"), ...withEngine },
-    mocha("steps", [...stepTests, ...withPoints], { env: { STEP_POINTS: "all" } }),
-];
+/**
+ * The guards of data and a real cluster come first, and our own tools last.
+ * @param isFull whether to add the tests with the tag @long, and to interrupt the steps at all points
+ */
+function integrationStages(isFull: boolean): Part[] {
+    // In parallel, mocha would fail for each file that has only such tests.
+    const withoutLong = ["--grep=@long", "--invert", "--no-fail-zero"];
+    const tests = (title: string, args: string[]) =>
+        isFull ? mocha(title, args, { env: { STEP_POINTS: "all" } }) : mocha(title, [...args, ...withoutLong]);
+    const withApiServer = { ...withEngine, pieces: [...pulumiPieces, "bundle"] };
+    return [
+        tests("slow", onAllCores(slowTests)),
+        { ...onShellScripts("shellcheck", () => "shellcheck", ["--shell=bash"]), tools: ["git", "shellcheck"] },
+        {
+            ...onShellScripts("shfmt", () => join(pieceFolder("shfmt"), "bin", "shfmt"), [
+                "-i",
+                "2",
+                "-ci",
+                "-bn",
+                "-d",
+            ]),
+            pieces: ["shfmt"],
+        },
+        // The whole file is a long test.
+        ...(isFull ? [] : [{ ...tests("cluster", ["test/cluster/cluster.test.ts"]), ...withLab }]),
+        tests("steps", stepTests),
+        { ...tests("states", inParallel("test/states/*.test.ts")), ...withApiServer },
+        { ...tests("stories", ["test/simulation/*.test.ts"]), ...withSimulation },
+        { ...tests("mistakes", inParallel("test/mistakes/*.test.ts")), ...withEngine },
+        { ...tests("plan", inParallel("test/plan/*.test.ts")), ...withEngine },
+        {
+            // Three jobs, because several files mostly wait for leases and timeouts.
+            ...tests("programs", ["--parallel", "--jobs=3", "test/programs/*.test.ts"]),
+            tools: ["age", "chattr", "ip", "nginx", "nginx-stream", "shellcheck", ...aptTools],
+            pieces: [...pulumiPieces, "bundle"],
+        },
+        { ...tests("preview", inParallel("test/preview/*.test.ts")), ...withEngine },
+        { ...tests("outside", ["test/outside/*.test.ts"]), ...withLab },
+        { ...tests("lab", ["test/lab/*.test.ts"]), ...withLab },
+        ...(isFull ? [{ ...goModule("command-plugin", "toolchain/command-plugin"), ...withEngine }] : []),
+    ];
+}
+
+const integration = integrationStages(false);
 
 const previousBundle = `bundle@${earlierBundles[0].version}`;
 
@@ -128,6 +143,7 @@ export const suites: Record<string, Part[]> = {
     quick,
     hosts: [mocha("steps", stepTests)],
     integration,
+    full: integrationStages(true),
     all: [...quick, ...integration],
     long: longTests.map(onClusters),
 };

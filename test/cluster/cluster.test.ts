@@ -239,17 +239,14 @@ describe("cluster lifecycle", function () {
 
         it("shrinks to three masters and a worker without failed requests", async () => {
             const { masters, workers } = cluster.config(staying, ["w1"]);
-            cluster.change({ masters, workers });
+            cluster.change({ masters, workers, protect: false });
             await cluster.underClients(() => cluster.up(), "m2");
             await cluster.consistsOf(staying, ["w1"]);
         });
 
-        it("changes an argument of all API servers without failed requests", async () => {
+        it("changes an argument of all API servers without failed requests @long", async () => {
             const apiServer = { extraArgs: [{ name: "event-ttl", value: "2h" }] };
-            cluster.change({
-                protect: false,
-                kubeadm: { ...cluster.settings.kubeadm, clusterConfiguration: { apiServer } },
-            });
+            cluster.change({ kubeadm: { ...cluster.settings.kubeadm, clusterConfiguration: { apiServer } } });
             await cluster.underClients(() => cluster.up());
             for (const master of staying) {
                 const { stdout } = await cluster.lab.ssh(master, "pgrep --full --list-full '^kube-apiserver '");
@@ -257,7 +254,7 @@ describe("cluster lifecycle", function () {
             }
         });
 
-        it("restores the objects of a snapshot, and the other masters join again", async () => {
+        it("restores the objects of a snapshot, and the other masters join again @long", async () => {
             cluster.kubectl("create", "secret", "generic", "earlier", "--from-literal=word=kept");
             const snapshot = cluster.stack.takeSnapshot();
             cluster.kubectl("delete", "secret", "earlier");

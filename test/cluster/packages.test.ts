@@ -19,7 +19,7 @@ const kubernetes = "https://pkgs.k8s.io/core:/stable:/v1.37/deb";
 const docker = "https://download.docker.com/linux/debian";
 const keyrings = "/etc/apt/keyrings";
 
-describe("package sources", function () {
+describe("package sources @long", function () {
     this.timeout(600_000);
     this.bail(true);
 
@@ -193,7 +193,7 @@ describe("package sources", function () {
         await cluster.lab.ssh(host, `https_proxy=${outside.proxy} apt-get update && apt-get check`);
     }
 
-    describe("a bundle over HTTP @long", () => {
+    describe("a bundle over HTTP", () => {
         const bundleCluster = (sha256: string): ClusterConfig =>
             config("m2", [], { packages: { source: "bundle", url: `${url}/files/bundle`, sha256 } });
 

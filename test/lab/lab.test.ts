@@ -11,7 +11,7 @@ const name = "labtest";
 const otherName = "labtest-b";
 
 /** Tests real hosts in separate labs. A user's lab on the same machine is not affected. */
-describe("lab", function () {
+describe("lab @long", function () {
     this.timeout(60_000);
     this.slow(5_000);
 

@@ -8,7 +8,7 @@ import { stateFolder } from "../../toolchain/projectState";
 const areasIn = (swaps: string) => swaps.match(/^\/\S+/gm) ?? [];
 const swapOfMachine = () => areasIn(readFileSync("/proc/swaps", "utf8"));
 
-describe("lab on a machine with swap", () => {
+describe("lab on a machine with swap @long", () => {
     const lab = Lab.open("swap");
     const file = join(stateFolder(), "test.swap");
     let added = false;

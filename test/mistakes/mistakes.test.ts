@@ -1,4 +1,5 @@
 import { strict as assert } from "node:assert";
+import { longIf } from "../support/long";
 import {
     assertNames,
     assertNothingUndone,
@@ -30,7 +31,7 @@ describeMistakes("mistakes in Pulumi commands", () => {
         },
     };
     for (const [command, prepare] of Object.entries(replacements)) {
-        it(`${command} of a step, record or certificate undoes nothing`, () =>
+        it(`${command} of a step, record or certificate undoes nothing${longIf(command !== "--replace")}`, () =>
             forGroups(
                 (urn) => !isKey(urn) && !isRefused(urn),
                 (chosen) => {
@@ -39,7 +40,7 @@ describeMistakes("mistakes in Pulumi commands", () => {
                 },
             ));
 
-        it(`${command} of the deletion guard is refused`, () =>
+        it(`${command} of the deletion guard is refused${longIf(command !== "--replace")}`, () =>
             forGroups(isRefused, (chosen) => {
                 const options = prepare(chosen);
                 twice(() => fails(/what to do: .*without --replace.*untaint/, "up", ...options));
@@ -47,7 +48,7 @@ describeMistakes("mistakes in Pulumi commands", () => {
                 succeeds("up");
             }));
 
-        it(`${command} of a CA, a key or the id is refused in the preview`, () =>
+        it(`${command} of a CA, a key or the id is refused in the preview${longIf(command !== "--replace")}`, () =>
             forGroups(isKey, (chosen) =>
                 assertNames(chosen, fails(/without --replace/, "preview", ...prepare(chosen))),
             ));
@@ -64,7 +65,7 @@ describeMistakes("mistakes in Pulumi commands", () => {
         assertNothingUndone();
     });
 
-    it("refuses --replace '**', and asks no host about a key that was replaced without a preview", () => {
+    it("refuses --replace '**', and asks no host about a key that was replaced without a preview @long", () => {
         const state = cluster.stack.export();
         assertNames(urns.filter(isKey), fails(/without --replace/, "preview", "--replace", "**"));
         const connections = cluster.hosts.connections();
@@ -77,7 +78,7 @@ describeMistakes("mistakes in Pulumi commands", () => {
         assertNothingUndone();
     });
 
-    it("creates a step or certificate again after state delete", () =>
+    it("creates a step or certificate again after state delete @long", () =>
         forGroups(
             (urn) => !isKey(urn),
             (chosen) => {
@@ -86,7 +87,7 @@ describeMistakes("mistakes in Pulumi commands", () => {
             },
         ));
 
-    it("refuses a new CA, key or id after state delete", () =>
+    it("refuses a new CA, key or id after state delete @long", () =>
         forGroups(isKey, (chosen) => {
             forget(chosen);
             twice(() => assertNames(chosen, fails(/stack import/, "up")));
@@ -98,7 +99,7 @@ describeMistakes("mistakes in Pulumi commands", () => {
         assertNothingUndone();
     });
 
-    it("refuses a component that is renamed without an alias, until that is undone", () => {
+    it("refuses a component that is renamed without an alias, until that is undone @long", () => {
         nameComponent("renamed");
         twice(() => fails(/belongs to the cluster slip .* renamed the component/, "up"));
         fails(/renamed the component/, "up", "--continue-on-error");
@@ -113,7 +114,7 @@ describeMistakes("mistakes in Pulumi commands", () => {
         fails(/w1 has the role worker/, "preview");
     });
 
-    it("refuses a renamed project", () => {
+    it("refuses a renamed project @long", () => {
         edit("Pulumi.yaml", /^name: kubeadm-ha/m, "name: renamed");
         fails(/no stack named/, "up");
         assert.equal(cluster.stack.pulumi(["stack", "init"]).status, 0);

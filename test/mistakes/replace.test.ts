@@ -29,7 +29,7 @@ const cases: string[][] = [
 ];
 
 for (const runner of ["command", "plugin"] as const) {
-    describe(`--replace of the resources of an active, a drained and a paused worker (runner: ${runner})`, function () {
+    describe(`--replace of the resources of an active, a drained and a paused worker (runner: ${runner}) @long`, function () {
         this.timeout(600_000);
         this.bail(true); // each test continues from the previous one
 

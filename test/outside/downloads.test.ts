@@ -25,7 +25,7 @@ const archives = ["node.tar", "master.tar"].map((name) => join("images", name));
 /** Tools that a download needs. Go and pulumi are missing, so that nothing can be built or copied instead. */
 const tools = ["curl", "gzip", "install", "node", "tar"];
 
-describe("toolchain downloads from simulated official sites", function () {
+describe("toolchain downloads from simulated official sites @long", function () {
     this.timeout(300_000);
 
     let folder: string;

@@ -7,7 +7,7 @@ import { StandInCluster } from "../support/engine/standInCluster";
 import { told } from "../support/engine/told";
 import { assertGolden } from "../support/golden";
 
-describe("planned changes for an adopted cluster", function () {
+describe("planned changes for an adopted cluster @long", function () {
     this.timeout(300_000);
 
     const managed = { adoption: "managed" };

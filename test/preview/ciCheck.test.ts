@@ -8,7 +8,7 @@ import { assertGolden } from "../support/golden";
 import { keysShownIn, privateKeysIn } from "../support/pki/shownSecrets";
 
 /** Creates the plans that test/unit/ci/checkPlan.test.ts and the test of the examples use, with the real engine. */
-describe("CI check of plans from the real engine", function () {
+describe("CI check of plans from the real engine @long", function () {
     this.timeout(600_000);
 
     const five = ["m1", "m2", "m3", "m4", "m5"];

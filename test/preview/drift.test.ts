@@ -7,7 +7,7 @@ import { hasCommit } from "../support/git";
 
 const lastWithDrift = "0d10a73e";
 
-describe("a state with the resources of 'drift: true'", function () {
+describe("a state with the resources of 'drift: true' @long", function () {
     this.timeout(900_000);
     this.bail(true);
 

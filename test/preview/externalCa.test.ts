@@ -10,7 +10,7 @@ import { told } from "../support/engine/told";
 import { assertGolden } from "../support/golden";
 import { UserCas } from "../support/pki/userCas";
 
-describe("planned changes with user-provided CAs", function () {
+describe("planned changes with user-provided CAs @long", function () {
     this.timeout(300_000);
 
     let cluster: StandInCluster;

@@ -9,7 +9,7 @@ import { told } from "../support/engine/told";
 import { assertGolden } from "../support/golden";
 import { expireSoon } from "../support/pki/memberCertificates";
 
-describe("planned changes with external etcd", function () {
+describe("planned changes with external etcd @long", function () {
     this.timeout(300_000);
 
     let cluster: StandInCluster;

@@ -9,7 +9,7 @@ import { freePort } from "../support/port";
 
 const base64Of = (key) => key.split(" ")[1];
 
-describe("ssh.hostKeys: firstUse", function () {
+describe("ssh.hostKeys: firstUse @long", function () {
     this.timeout(300_000);
     this.bail(true);
 

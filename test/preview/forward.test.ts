@@ -1,9 +1,10 @@
 import { strict as assert } from "node:assert";
 import { judgePlan } from "../../cli/checkPlan/judgement";
 import { StandInCluster } from "../support/engine/standInCluster";
+import { longIf } from "../support/long";
 
 for (const runner of ["command", "plugin"] as const) {
-    describe(`forward, with runner: ${runner}`, function () {
+    describe(`forward, with runner: ${runner}${longIf(runner === "plugin")}`, function () {
         this.timeout(300_000);
 
         let cluster: StandInCluster;

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { commandType, hostStepType } from "../../components/pulumi/pluginTypes";
 import { StandInCluster } from "../support/engine/standInCluster";
 
-describe("inline program of the Automation API, without 'runner'", function () {
+describe("inline program of the Automation API, without 'runner' @long", function () {
     this.timeout(300_000);
 
     let cluster: StandInCluster;

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { StandInCluster } from "../support/engine/standInCluster";
 import { withStateWrites } from "../support/engine/stateWrites";
 
-describe("the state with 'runner: command'", function () {
+describe("the state with 'runner: command' @long", function () {
     this.timeout(400_000);
 
     let cluster: StandInCluster;

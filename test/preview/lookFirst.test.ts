@@ -4,6 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { shortPauses } from "../support/engine/shortPauses";
 import { StandInCluster } from "../support/engine/standInCluster";
+import { longIf } from "../support/long";
 import { freePort, portAnswers } from "../support/port";
 
 /** Passes connections to w2 on from one port to another. Without it, w2 is off. */
@@ -16,7 +17,7 @@ net.createServer((client) => {
 `;
 
 for (const runner of ["command", "plugin"] as const) {
-    describe(`a run with a worker that does not answer (runner: ${runner})`, function () {
+    describe(`a run with a worker that does not answer (runner: ${runner})${longIf(runner === "plugin")}`, function () {
         this.timeout(300_000);
         this.bail(true);
 

@@ -7,7 +7,7 @@ import { useMachines } from "../support/engine/machines";
 import { StandInCluster } from "../support/engine/standInCluster";
 import { volumeList } from "../support/volumes";
 
-describe("machines in the same program", function () {
+describe("machines in the same program @long", function () {
     this.timeout(300_000);
     this.bail(true);
 

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { FreshClone, installIn, runIn } from "../support/engine/freshClone";
 
 // npmPackage.test.ts runs the same files with the engine.
-describe("installation with npm", function () {
+describe("installation with npm @long", function () {
     this.timeout(600_000);
 
     let clone: FreshClone;

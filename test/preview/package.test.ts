@@ -2,7 +2,7 @@ import { strict as assert } from "node:assert";
 import type { ClusterConfig } from "../../config/schema/cluster";
 import { StandInCluster } from "../support/engine/standInCluster";
 
-describe("Pulumi package", function () {
+describe("Pulumi package @long", function () {
     this.timeout(300_000);
     this.bail(true);
 

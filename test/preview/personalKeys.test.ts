@@ -5,11 +5,12 @@ import { join } from "node:path";
 import { revealed } from "../../components/pulumi/markedSecrets";
 import type { ClusterConfig } from "../../config/schema/cluster";
 import { StandInCluster } from "../support/engine/standInCluster";
+import { longIf } from "../support/long";
 
 const passphrase = "open sesame";
 
 for (const runner of ["command", "plugin"] as const) {
-    describe(`personal key files with runner: ${runner}`, function () {
+    describe(`personal key files with runner: ${runner}${longIf(runner === "plugin")}`, function () {
         this.timeout(600_000);
         this.bail(true);
 

@@ -11,6 +11,7 @@ import { operationsOf } from "../support/engine/stack";
 import type { StandInCluster } from "../support/engine/standInCluster";
 import { told } from "../support/engine/told";
 import { assertGolden } from "../support/golden";
+import { longIf } from "../support/long";
 import { formatNames } from "../support/states/formats";
 
 /** `prepare` brings new scripts, and `maintain` new settings of the node. */
@@ -37,8 +38,11 @@ function storedDeletes({ stack }: StandInCluster): string[] {
 /** One state with each runner. That of 0.2.0 has no holds, so its hosts would run a stored delete. */
 const withEachRunner = ["0.2.0", "0.6.0"];
 
+/** The oldest and the newest. test/states has the others, too. */
+const inCi = ["0.1.0", "0.6.0"];
+
 for (const version of formatNames) {
-    describe(`first 'pulumi up' after an update from version ${version}`, function () {
+    describe(`first 'pulumi up' after an update from version ${version}${longIf(!inCi.includes(version))}`, function () {
         this.timeout(300_000);
 
         let cluster: StandInCluster;
@@ -103,7 +107,7 @@ for (const version of formatNames) {
 }
 
 for (const version of withEachRunner) {
-    describe(`the run that takes the deletes out of a state of version ${version}`, function () {
+    describe(`the run that takes the deletes out of a state of version ${version}${longIf(!inCi.includes(version))}`, function () {
         this.timeout(300_000);
 
         let cluster: StandInCluster;
@@ -183,7 +187,7 @@ for (const version of withEachRunner) {
     });
 }
 
-describe("'pulumi up' with --target", function () {
+describe("'pulumi up' with --target @long", function () {
     this.timeout(300_000);
 
     let cluster: StandInCluster;
@@ -212,7 +216,7 @@ describe("'pulumi up' with --target", function () {
     });
 });
 
-describe("a state of version 0.1.0 with runner: plugin", function () {
+describe("a state of version 0.1.0 with runner: plugin @long", function () {
     this.timeout(300_000);
 
     let cluster: StandInCluster;

@@ -5,7 +5,7 @@ import { StandInCluster } from "../support/engine/standInCluster";
 
 const names: Record<string, string> = { "127.0.0.11": "m1", "127.0.0.21": "w1", "127.0.0.22": "w2" };
 
-describe("a rollback, with the engine", function () {
+describe("a rollback, with the engine @long", function () {
     this.timeout(600_000);
     this.bail(true);
 

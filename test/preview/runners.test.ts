@@ -5,6 +5,7 @@ import { readPlan } from "../../cli/checkPlan/plan";
 import { commandType, hostStepType, stepTypes } from "../../components/pulumi/pluginTypes";
 import { guardedHosts } from "../support/engine/guardedHosts";
 import { StandInCluster } from "../support/engine/standInCluster";
+import { longIf } from "../support/long";
 
 const password = "password-of-a-registry";
 const containerd = {
@@ -13,7 +14,7 @@ const containerd = {
 const taints = [{ key: "new", effect: "NoSchedule" }];
 
 for (const runner of ["command", "plugin"]) {
-    describe(`contract of runner: ${runner}`, function () {
+    describe(`contract of runner: ${runner}${longIf(runner === "plugin")}`, function () {
         this.timeout(300_000);
         this.bail(true);
 

@@ -5,7 +5,7 @@ import type { ClusterConfig } from "../../config/schema/cluster";
 import { StandInCluster } from "../support/engine/standInCluster";
 
 for (const runner of ["command", "plugin"] as const) {
-    describe(`saved plan, with the runner ${runner}`, function () {
+    describe(`saved plan, with the runner ${runner} @long`, function () {
         this.timeout(600_000);
         this.bail(true);
 

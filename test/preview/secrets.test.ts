@@ -1,6 +1,7 @@
 import { strict as assert } from "node:assert";
 import { readFileSync } from "node:fs";
 import { StandInCluster } from "../support/engine/standInCluster";
+import { longIf } from "../support/long";
 
 const mark = "zq7marked";
 const apiServer = "cluster.kubeadm.clusterConfiguration.apiServer";
@@ -13,7 +14,7 @@ const secrets = {
 };
 
 for (const runner of ["command", "plugin"] as const) {
-    describe(`secrets in the setting cluster, with runner: ${runner}`, function () {
+    describe(`secrets in the setting cluster, with runner: ${runner}${longIf(runner === "plugin")}`, function () {
         this.timeout(600_000);
         this.bail(true);
 

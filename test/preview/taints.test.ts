@@ -1,7 +1,7 @@
 import { strict as assert } from "node:assert";
 import { StandInCluster } from "../support/engine/standInCluster";
 
-describe("the first change of a cluster's taints", function () {
+describe("the first change of a cluster's taints @long", function () {
     this.timeout(300_000);
 
     let cluster: StandInCluster;

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { stepTypes } from "../../components/pulumi/pluginTypes";
 import { TestStack } from "../support/engine/stack";
 
-describe("program with two clusters (examples/two-clusters)", function () {
+describe("program with two clusters (examples/two-clusters) @long", function () {
     this.timeout(300_000);
 
     let stack: TestStack;

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { StandInCluster } from "../support/engine/standInCluster";
 
 /** Upgrades with the real engine. The hosts only pretend to do their steps. */
-describe("commands before and after the upgrade of a node", function () {
+describe("commands before and after the upgrade of a node @long", function () {
     this.timeout(300_000);
     this.bail(true);
 

@@ -8,7 +8,7 @@ import { DaemonSetKubelets } from "../support/daemonSetKubelets";
 import { HostFolder } from "../support/hostFolder";
 import { LoopbackControlPlane } from "../support/loopbackControlPlane";
 
-describe("a change of an add-on, with a real API server and DaemonSet controller", function () {
+describe("a change of an add-on, with a real API server and DaemonSet controller @long", function () {
     this.timeout(300_000);
     this.bail(true);
 

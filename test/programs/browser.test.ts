@@ -34,7 +34,7 @@ const browser = () =>
         .map((name) => commandOnPath(name))
         .find((path) => path && !path.startsWith("/snap/"));
 
-describe("page with the status, in a browser", function () {
+describe("page with the status, in a browser @long", function () {
     this.timeout(60_000);
 
     // Only this test needs a browser, and not every distribution has the package.

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { devStackFile, projectFolder } from "../../toolchain/projectState";
 
-describe("the lab's stack file after 'npm run pulumi'", function () {
+describe("the lab's stack file after 'npm run pulumi' @long", function () {
     this.timeout(180_000);
 
     let checkout: string;

@@ -124,7 +124,7 @@ const pki = "/etc/kubernetes/pki/etcd";
 const inMember = `crictl exec etcd etcdctl --cacert ${pki}/ca.crt --cert ${pki}/peer.crt --key ${pki}/peer.key`;
 const inCopy = "ctr --namespace k8s.io tasks exec --exec-id $RANDOM kubeadm-ha-test-restore etcdctl";
 
-describe("step rehearse-rollback", function () {
+describe("step rehearse-rollback @long", function () {
     this.timeout(600_000);
     let master: ContainerMaster;
     let unchanged: string;

@@ -8,7 +8,7 @@ import { LoopbackEtcd } from "../support/loopbackEtcd";
 const names = ["m1", "m2", "m3"];
 
 /** Each test continues from the previous one. */
-describe("the lock for restarts, in a real etcd", function () {
+describe("the lock for restarts, in a real etcd @long", function () {
     this.timeout(200_000);
 
     const hosts: Record<string, HostFolder> = {};

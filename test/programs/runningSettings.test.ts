@@ -10,7 +10,7 @@ import { addEncryptionAndAudit, handMadeFiles, mount } from "../support/editedMa
 import { assertGolden } from "../support/golden";
 import { EditedNodes } from "../support/runningMaster";
 
-describe("the settings that an adopted cluster runs with", function () {
+describe("the settings that an adopted cluster runs with @long", function () {
     this.timeout(120_000);
 
     const [first, ...others] = smallCluster().masters;

@@ -25,12 +25,6 @@ describe("stories on a simulated cluster", function () {
     let playing: Map<unknown, Promise<Outcome>>;
     before(() => {
         players = new Players();
-        // All begin now, so that each core has one.
-        playing = new Map([
-            ...openFaults.map((known) => [known, playUntilShown(known)]),
-            ...[...Object.values(mendedFaults), ...chosen].map((story) => [story, players.play(story)]),
-            ...sample.map((number) => [number, playAndShrink(players, seed, number)]),
-        ]);
     });
     after(() => players?.stop());
 
@@ -48,23 +42,42 @@ describe("stories on a simulated cluster", function () {
         assert.ok(isAsExpected(outcome), `${advice}\n${report(outcome)}`);
     }
 
-    for (const known of openFaults) {
-        it(`still show the open fault: ${known.title}`, () =>
-            check(known, (outcome) => shows(known, outcome), "If it is mended, move its story to mendedFaults."));
-    }
+    describe("that are new", () => {
+        before(() => {
+            // All begin now, so that each core has one.
+            playing = new Map([
+                ...chosen.map((story) => [story, players.play(story)]),
+                ...sample.map((number) => [number, playAndShrink(players, seed, number)]),
+            ]);
+        });
 
-    for (const [title, story] of Object.entries(mendedFaults)) {
-        it(`no longer show: ${title}`, () =>
-            check(story, ({ faults, runs }) => faults.length === 0 && !runs.some((run) => run.hasTroubleMissed)));
-    }
+        for (const story of chosen) {
+            it(`succeed: ${story.map(inWords).join(" ")}`, () =>
+                check(story, ({ runs }) => runs.every((run) => run.hasSucceeded && !run.hasTroubleMissed)));
+        }
 
-    for (const story of chosen) {
-        it(`succeed: ${story.map(inWords).join(" ")}`, () =>
-            check(story, ({ runs }) => runs.every((run) => run.hasSucceeded && !run.hasTroubleMissed)));
-    }
+        for (const number of sample) {
+            it(`show no new fault: story ${number}`, () =>
+                check(number, hasItsTrouble, "The edit has other moments now. Run: npm run test:stories -- --record"));
+        }
+    });
 
-    for (const number of sample) {
-        it(`show no new fault: story ${number}`, () =>
-            check(number, hasItsTrouble, "The edit has other moments now. Run: npm run test:stories -- --record"));
-    }
+    describe("with known faults @long", () => {
+        before(() => {
+            playing = new Map([
+                ...openFaults.map((known) => [known, playUntilShown(known)]),
+                ...Object.values(mendedFaults).map((story) => [story, players.play(story)]),
+            ]);
+        });
+
+        for (const known of openFaults) {
+            it(`still show the open fault: ${known.title}`, () =>
+                check(known, (outcome) => shows(known, outcome), "If it is mended, move its story to mendedFaults."));
+        }
+
+        for (const [title, story] of Object.entries(mendedFaults)) {
+            it(`no longer show: ${title}`, () =>
+                check(story, ({ faults, runs }) => faults.length === 0 && !runs.some((run) => run.hasTroubleMissed)));
+        }
+    });
 });

@@ -1,7 +1,8 @@
 import { strict as assert } from "node:assert";
-import { type Format, type FormatName, formatNames, formats, isAtLeast, type Runner } from "./formats";
+import { longIf } from "../long";
+import { type Format, formatNames, formats, isAtLeast, type Runner } from "./formats";
 import { nameOf, RichStack, type RichState } from "./richStack";
-import { type Shape, shapes, type Variant } from "./shapes";
+import { shapes, type Variant } from "./shapes";
 import { postponeRenewals, type Resource, readStateFile, type State } from "./stateFile";
 
 /** Steps that change a host's membership or wipe it, and those that begin an adoption. */
@@ -11,14 +12,12 @@ const encryptionKey = "release-encryption-key";
 
 type Keys = Record<string, string>;
 
-/**
- * The newest format has each shape with each runner. In earlier ones the runners take turns, so that each format still has
- * each shape and each of its runners. STATES=all chooses all.
- */
-function runnersOf(format: FormatName, shape: Shape): Runner[] {
+/** CI has each shape of the newest format with each runner, and one state of each earlier format. Shapes and runners take turns. */
+function isInCi({ format, shape, runner }: Variant): boolean {
     const { runners }: Format = formats[format];
-    const turn = formatNames.indexOf(format) + shapes.indexOf(shape);
-    return process.env.STATES === "all" || format === formatNames.at(-1) ? runners : [runners[turn % runners.length]];
+    const turn = formatNames.indexOf(format);
+    const isChosen = shape === shapes[turn % shapes.length] && runner === runners[turn % runners.length];
+    return isChosen || format === formatNames.at(-1);
 }
 
 /** Tests the first `pulumi up` on the recorded states of a runner, with the settings that it was recorded with. */
@@ -32,10 +31,11 @@ export function describeUpdates(runner: Runner): void {
         });
         afterEach(() => cluster.remove());
 
-        for (const format of formatNames) {
-            for (const shape of shapes.filter((one) => runnersOf(format, one).includes(runner))) {
-                it(`${format}, ${shape}: keeps hosts, keys and add-ons, and plans no further changes`, () =>
-                    assertUpdate(cluster, { format, shape, runner }));
+        for (const format of formatNames.filter((one) => (formats[one] as Format).runners.includes(runner))) {
+            for (const shape of shapes) {
+                const variant = { format, shape, runner };
+                it(`${format}, ${shape}: keeps hosts, keys and add-ons, and plans no further changes${longIf(!isInCi(variant))}`, () =>
+                    assertUpdate(cluster, variant));
             }
         }
     });

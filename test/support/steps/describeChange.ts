@@ -37,11 +37,10 @@ const seed = process.env.STEP_SEED ?? "1";
 
 /**
  * Tests a change: run twice, interrupted and repeated, interrupted and taken back.
- * The tag @points selects these tests for the stage that runs all points.
  */
 export function describeChange(title: string, change: Change): void {
     const { given, steps, check, takeBack, startsOver, changesAgain, hasOutage } = change;
-    describe(`${title} @points`, function () {
+    describe(title, function () {
         this.timeout(all ? 1_800_000 : 300_000);
         let cluster: Cluster;
         const points: Point[] = [];
