@@ -137,7 +137,7 @@ export const scenarios: Record<string, string> = {
     simulatedSteps:
         "The steps of [the stories](../../CONTRIBUTING.md#stories) do the same to Nodes, etcd's members and backends as the real ones",
     faults: "Four [faults](faults.md) while the cluster grows and shrinks",
-    newestVersion: "Create a cluster with the release candidate of Kubernetes 1.38, and upgrade one from 1.37 to it",
+    newestVersion: "Create a cluster with Kubernetes 1.38, and upgrade one from 1.37 to it",
     oldVersions:
         "Adopt a cluster of Kubernetes 1.33, grow it to three masters, and upgrade it to 1.34 (etcd 3.5 to 3.6) and 1.35",
     aptUpgrade: "Upgrade Kubernetes and containerd from apt repositories",

@@ -34,7 +34,7 @@ jobs:
       - run: >-
           npm run toolchain --
           pulumi pulumi-resource-tls pulumi-resource-random pulumi-resource-kubernetes pulumi-resource-command
-          shfmt go cilium policy-agent bundle bundle@1.36.3 bundle@1.35.4 bundle@1.34.3 bundle@1.33.4 bundle@1.38.0-rc.0
+          shfmt go cilium policy-agent bundle bundle@1.36.3 bundle@1.35.4 bundle@1.34.3 bundle@1.33.4 bundle@1.38.0
         env:
           GOPROXY: "off" # prevents a build from source instead of a download
 
@@ -65,7 +65,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     env:
-      UPGRADE_TO: 1.38.0-rc.0
+      UPGRADE_TO: 1.38.0
     steps:
       - uses: actions/checkout@v6
         with:

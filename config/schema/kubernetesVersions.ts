@@ -6,13 +6,13 @@ export const oldestMinor = 31;
 export const newestMinor = 38;
 
 /** Minor versions with a release that has passed a test on a cluster. docs/tested.md names these releases. */
-export const testedMinors: number[] = [33, 34, 35, 36, 37];
+export const testedMinors: number[] = [33, 34, 35, 36, 37, 38];
 
 /** Minor versions from which a test has rolled a cluster back to the one before. */
 export const testedRollbacks: number[] = [37];
 
-/** Version in examples. */
-export const exampleVersion = "1.37.2";
+/** The newest tested release. `init` chooses it, and messages show it as an example. */
+export const exampleVersion = "1.38.0";
 
 /** Returns x of "1.x.y". */
 export function minorOf(version: string): number {

@@ -27,9 +27,10 @@ describe("the README's way @long", function () {
         cluster = new LabCluster("install");
         project = new UserProject();
         await cluster.lab.up(["lb", "m1", "m2", "m3", "w1", "w2"]);
-        const { ssh, packages, containerd, kubeadm, network } = cluster.config([], []);
+        const { ssh, kubernetesVersion, packages, containerd, kubeadm, network } = cluster.config([], []);
         const extraArgs = [{ name: "enable-admission-plugins", value: "PodNodeSelector" }];
         const settings = {
+            kubernetesVersion,
             packages,
             containerd,
             network,

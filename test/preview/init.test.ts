@@ -120,7 +120,7 @@ describe("init", function () {
             ssh: { port: hosts[name].port },
         });
         assert.deepEqual(cluster(), {
-            kubernetesVersion: "1.37.2",
+            kubernetesVersion: "1.38.0",
             runner: "command",
             ssh: { user: "root", knownHosts: "./known_hosts", privateKeyFile: "~/.ssh/id_ed25519" },
             loadBalancers: [{ name: "front", host: "127.0.0.1", port: 8443, ssh: { port: hosts.Front.port } }],

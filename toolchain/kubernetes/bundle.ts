@@ -33,7 +33,7 @@ export const bundle = bundlePiece(newestVersion);
 /** Bundles of earlier versions, for clusters to upgrade or adopt. They are made only on request. */
 export const earlierBundles = earlierVersions.map(bundlePiece);
 
-/** Bundles of old versions, and of one that needs a newer Go. They are made only on request. */
+/** Bundles of old versions, and of those after the default. They are made only on request. */
 export const derivedBundles = derivedVersions.map(derivedBundlePiece);
 
 /**

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { compare } from "../../config/upgradePolicy";
 import type { BundleVersion, EtcdVersion } from "./versions";
 
-/** The file of a release in releases/. With `go` or `condaForge`, its bundle is derived from the default one. */
+/** The file of a release in releases/. */
 export interface Release extends BundleVersion {
     /** The Go that compiles Kubernetes, if the project's is too old for it. */
     go?: string;
@@ -21,8 +21,13 @@ export const releases: Release[] = readdirSync(folder)
     .map((name): Release => JSON.parse(readFileSync(join(folder, name), "utf8")))
     .sort((one, other) => compare(other.kubernetes, one.kubernetes));
 
-/** Releases whose bundles take the node software from the default bundle. */
-export const derivedVersions: Release[] = releases.filter(({ go, condaForge }) => go ?? condaForge);
+/** The lab's default. The tests upgrade to it from the release before, and so also cross a minor version of etcd. */
+const defaultVersion = "1.37.2";
 
-/** The first is the default of the lab and the tests. */
+/** Releases whose bundles take the node software from the default bundle. */
+export const derivedVersions: Release[] = releases.filter(
+    ({ kubernetes, condaForge }) => condaForge || compare(kubernetes, defaultVersion) > 0,
+);
+
+/** The first is the default. */
 export const [newestVersion, ...earlierVersions] = releases.filter((release) => !derivedVersions.includes(release));

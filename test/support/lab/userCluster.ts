@@ -45,11 +45,14 @@ export class UserCluster extends UpgradeCluster {
         const [masters, workers, members] = [..."mwe"].map((letter) => names.filter((name) => name[0] === letter));
         await this.lab.up(["lb", ...masters, ...workers]);
         const file = (name: string) => join(this.stack.folder, name);
-        const { ssh = {}, packages, kubeadm, network, ...ofLab } = this.config([], []);
+        const { ssh = {}, kubernetesVersion, packages, kubeadm, network, ...ofLab } = this.config([], []);
         // By default, each host measures all its containers once a second.
         const plugins = { "io.containerd.cri.v1.runtime": { stats_collect_period: "10s" } };
         const containerd = merge(ofLab.containerd ?? {}, { plugins });
-        writeFileSync(file("lab.yaml"), stringify({ packages, containerd, kubeadm, network, ...settings }));
+        writeFileSync(
+            file("lab.yaml"),
+            stringify({ kubernetesVersion, packages, containerd, kubeadm, network, ...settings }),
+        );
         rmSync(file("Pulumi.yaml"));
         rmSync(file("index.js"));
         const hosts = Object.entries({ "load-balancer": ["lb"], master: masters, worker: workers }).flatMap(

@@ -2,6 +2,7 @@ import { copyFileSync, cpSync, existsSync, mkdirSync, readFileSync } from "node:
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { json } from "node:stream/consumers";
+import { goVersion } from "../../go";
 import { type Source, SourceRefused, type Workshop } from "../../piece";
 import { hostArchitecture, runsBundles } from "../architecture";
 import { buildPart } from "../buildPart";
@@ -63,9 +64,10 @@ async function programFolders(release: Release, workshop: Workshop): Promise<str
     const installed = release.condaForge
         ? [await kubernetesFromCondaForge(release.kubernetes, release.condaForge, workshop)]
         : [];
+    const env = { GOTOOLCHAIN: `go${release.go ?? goVersion}` };
     const built = await Promise.all([
         ...others.map((part) => buildPart(part, workshop)),
-        ...(kubernetes ? [buildPart(kubernetes, workshop, { GOTOOLCHAIN: `go${release.go}` })] : []),
+        ...(kubernetes ? [buildPart(kubernetes, workshop, env)] : []),
     ]);
     return [...installed, ...built];
 }
