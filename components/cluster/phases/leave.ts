@@ -60,11 +60,18 @@ class Departures {
 
     /** A program cannot tell a destroy from an update, until the engine deletes a record that the program has registered. */
     async inPreview(record: HostRecord, id: string): Promise<void> {
-        const { records, plan, cluster } = this.run;
-        if ((await records.idOf(recordName(record))) === id && !plan.protect && !this.hasWarned) {
+        const { records, plan } = this.run;
+        if ((await records.idOf(recordName(record))) === id && !plan.protect) {
+            await this.warnOfDestroy();
+        }
+    }
+
+    /** The summary is printed by now. */
+    private async warnOfDestroy(): Promise<void> {
+        if (!this.hasWarned) {
             this.hasWarned = true;
             const warning = "This is a destroy, which wipes the hosts. Ignore the summary, which describes an update.";
-            await pulumi.log.warn(warning, cluster);
+            await pulumi.log.warn(warning, this.run.cluster);
         }
     }
 
@@ -74,6 +81,9 @@ class Departures {
             return;
         }
         const intent = await this.intentOf(record, id);
+        if (intent === "destroy") {
+            void this.warnOfDestroy();
+        }
         const scripts = intent === "replacement" ? [] : this.scriptsFor(record, intent);
         if (scripts.length === 0) {
             return;

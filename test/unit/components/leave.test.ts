@@ -1,6 +1,7 @@
 import { strict as assert } from "node:assert";
 import { mock } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
+import * as pulumi from "@pulumi/pulumi";
 import { leave } from "../../../components/cluster/phases/leave";
 import { HostRunner, NotReached } from "../../../components/ssh/hostRunner";
 import { allScripts, hostScripts } from "../../../components/ssh/hostScripts";
@@ -57,6 +58,7 @@ describe("the hook that runs before a record is deleted", () => {
     let sent: { host: string; script: string; command: string; stdin: string }[];
     let answer: (script: string) => unknown;
     let mostAtOnce: number;
+    let warnings: string[];
     const ran = () => sent.map(({ host, script }) => `${host}: ${script}`);
     const scripts = () => sent.map(({ script }) => script.split(" ")[0]);
 
@@ -65,6 +67,8 @@ describe("the hook that runs before a record is deleted", () => {
         sent = [];
         answer = () => {};
         mostAtOnce = 0;
+        warnings = [];
+        mock.method(pulumi.log, "warn", async (message: string) => void warnings.push(message));
         mock.method(HostRunner.prototype, "run", async ({ host }, command, stdin) => {
             const script = /\/step ([^']+)'$/.exec(command)[1];
             sent.push({ host, script, command, stdin });
@@ -221,6 +225,16 @@ describe("the hook that runs before a record is deleted", () => {
             await deleteGuard();
             await Promise.all(hosts.map((host) => deleteRecord(recordOf(host))));
             assert.deepEqual([scripts().sort(), mostAtOnce], [wipes.toSorted(), 4]);
+        });
+
+        it("says once that the summary does not apply, which a removal does not", async () => {
+            await hookIn().deleteRecord(recordOf("w2"));
+            assert.deepEqual(warnings, []);
+            const { deleteGuard, deleteRecord } = hookIn({ mayRemove: false });
+            await deleteGuard();
+            await Promise.all(hosts.map((host) => deleteRecord(recordOf(host))));
+            assert.equal(warnings.length, 1);
+            assert.match(warnings[0], /^This is a destroy, which wipes the hosts\. Ignore the summary/);
         });
 
         it("wipes the registered hosts of a cluster that has no guard yet", async () => {
