@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { otherOperations } from "../plan/versionSkew";
 import type { Run } from "../run";
 import { recordChanges } from "./recordChanges";
 
@@ -7,7 +8,7 @@ export async function refusePartialRollback(run: Run): Promise<void> {
     const { record } = await run.of(recordChanges).recorded;
     if (run.runPlan.isRollback && run.work.mayConnect && !record.isRecorded) {
         throw new pulumi.RunError(
-            "Only a whole 'pulumi up' can begin a rollback. No host was changed. Run that without --target. For a destroy or a refresh, set kubernetesVersion to the masters' version again.",
+            `Only a whole 'pulumi up' can begin a rollback. No host was changed. Run that without --target. ${otherOperations(run.plan.upgrade.rollBackFrom as string)}.`,
         );
     }
 }

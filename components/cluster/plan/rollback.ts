@@ -9,7 +9,7 @@ import type { ClusterInputs } from "../clusterInputs";
 import type { AppliedConfig, ClusterRecord } from "../clusterRecord";
 import { joinedMasters, leavingNodes, type PreviousCluster, type RollbackAttempts } from "../previousCluster";
 import { someNames } from "../someNames";
-import { masterVersions } from "./versionSkew";
+import { masterVersions, otherOperations } from "./versionSkew";
 
 type Wanted = Pick<ClusterInputs, "plan" | "applied">;
 
@@ -68,7 +68,9 @@ export function checkRollback(
     const reasons = [...clusterRefusals(plan, previous, record), ...changeRefusals(inputs, previous, takenOut)];
     if (reasons.length > 0) {
         const lines = [`Kubernetes ${from} cannot be rolled back to ${to}.`, ...reasons.map((one) => `- ${one}.`)];
-        throw new pulumi.RunError(`${lines.join("\n")}\nNo host was changed. See docs/upgrades.md, Roll back.`);
+        throw new pulumi.RunError(
+            `${lines.join("\n")}\nNo host was changed. ${otherOperations(from)}. See docs/upgrades.md, Roll back.`,
+        );
     }
     return [
         minors > 0 &&

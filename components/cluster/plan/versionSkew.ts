@@ -41,12 +41,18 @@ export function beginsRollback(plan: ClusterPlan, previous: PreviousCluster): bo
     return versions.length > 0 && newest(versions) === rollBackFrom(plan) && !versions.includes(plan.kubernetesVersion);
 }
 
+/** Ends each refusal of a lower version. The program cannot tell these operations from an update, so it stops them, too. */
+export function otherOperations(running: string): string {
+    return `For a destroy or a refresh, set kubernetesVersion to ${running} again`;
+}
+
 /** @param newestRunning the version from which a downgrade would roll back */
 function refuseUnsupported({ from, to }: Upgrade, newestRunning: string): void {
     const reason = unsupported({ from, to });
     if (reason) {
         const advice = `To roll back all the same, set upgrade.rollBackFrom to ${newestRunning}`;
-        const more = compare(to, from) < 0 ? `. ${advice} (docs/upgrades.md, Roll back)` : "";
+        const more =
+            compare(to, from) < 0 ? `. ${advice} (docs/upgrades.md, Roll back). ${otherOperations(newestRunning)}` : "";
         const words = `is ${to}, and the last 'pulumi up' has left this cluster with ${from}: ${reason}${more}`;
         throw new ConfigError([{ path: "cluster.kubernetesVersion", words }]);
     }

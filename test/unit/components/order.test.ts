@@ -76,6 +76,7 @@ describe("the order of a change of the version", () => {
 describe("a run that the engine does not record, as with --target", () => {
     const check = (isRollback: boolean, isRecorded: boolean) =>
         refusePartialRollback({
+            plan: { upgrade: { rollBackFrom: "1.37.2" } },
             runPlan: { isRollback },
             work: { mayConnect: true },
             of: () => ({ recorded: { record: { isRecorded } } }),
@@ -86,4 +87,7 @@ describe("a run that the engine does not record, as with --target", () => {
         await check(true, true);
         await check(false, false);
     });
+
+    it("names the version with which a destroy or a refresh works", () =>
+        assert.rejects(check(true, false), /For a destroy or a refresh, set kubernetesVersion to 1\.37\.2 again/));
 });

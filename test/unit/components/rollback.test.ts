@@ -69,6 +69,12 @@ describe("the preview of a rollback", () => {
         assert.throws(() => check(planOf("1.35.4", "1.36.3"), running("1.36.3", "1.37.2")), /no upgrade from 1\.35/);
     });
 
+    it("says in each refusal how a destroy or a refresh works, which it stops too", () => {
+        const remedy = /For a destroy or a refresh, set kubernetesVersion to 1\.37\.2 again/;
+        assert.throws(() => checkVersion(planOf("1.36.3"), upgraded), remedy);
+        assert.throws(() => check(back(), running("1.37.2")), remedy);
+    });
+
     it("remembers that minor version over a patch release", () => {
         const record = { upgradedFrom: upgradedFrom("1.37.3", upgraded) } as ClusterRecord;
         assert.deepEqual(check(planOf("1.36.3", "1.37.3"), running("1.37.3", "1.37.2"), record), []);
