@@ -19,7 +19,6 @@ import { hideField, hideFields, hideParent } from "../pulumi/hideFields";
 import { allowLateHandlers } from "../pulumi/lateRejections";
 import { isMocked, withMockOutputs } from "../pulumi/mocks";
 import { patchSdk } from "../pulumi/patchSdk";
-import { correctSdkFrames } from "../pulumi/sdkFrames";
 import { requireResourceFields, requireSharedEngine } from "../pulumi/sdkParts";
 import { factsForPlan, type KubeadmClusterArgs, readInputs } from "./clusterInputs";
 import { acceptedRecord, recordedOutputs, runningVersion, watchCertificates } from "./clusterOutputs";
@@ -39,7 +38,6 @@ import { Run } from "./run";
 import { checkResources } from "./work/checkResources";
 
 // On loading, because a program may fail before it constructs a cluster.
-correctSdkFrames();
 allowLateHandlers();
 patchSdk();
 

@@ -4,10 +4,6 @@
  * message keep their trace.
  */
 export function traceErrorsOnly(): void {
-    const prepare = Error.prepareStackTrace ?? plainTrace;
+    const prepare = Error.prepareStackTrace;
     Error.prepareStackTrace = (error, frames) => (error.message === "" ? String(error) : prepare(error, frames));
-}
-
-function plainTrace(error: Error, frames: NodeJS.CallSite[]): string {
-    return [String(error), ...frames].join("\n    at ");
 }
