@@ -7,7 +7,6 @@ import { hostStepType } from "../pulumi/pluginTypes";
 import { pluginOfProject, requirePlugin } from "../pulumi/requirePlugin";
 import { commandRunner } from "../ssh/commandRunner";
 import { type LastOutputsOf, pluginRunner, type StepRunner } from "../ssh/stepRunner";
-import { backendUrl } from "./backendUrl";
 import type { StepInState } from "./previousCluster";
 import { askPlugin } from "./progress";
 
@@ -22,6 +21,7 @@ const loginsPerHost = 2;
 
 /** What the warnings depend on, besides the cluster. */
 interface Surroundings {
+    /** Only `init` knows it: the engine does not tell a program. */
     backendUrl?: string;
     platform?: NodeJS.Platform;
 }
@@ -68,7 +68,7 @@ function withPlugin(): Runner {
 function withCommands(plan: ClusterPlan): Runner {
     return {
         name: "command",
-        warnings: commandRunnerWarnings(plan, process.env.SSH_AUTH_SOCK, { backendUrl: backendUrl() }),
+        warnings: commandRunnerWarnings(plan, process.env.SSH_AUTH_SOCK),
         forSteps: commandRunner,
         unreached: async () => [],
     };

@@ -1,10 +1,10 @@
 import { strict as assert } from "node:assert";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Logins } from "../../../cli/init/logins";
 import { Trust } from "../../../cli/init/trust";
-import { chooseRunner, commandRunnerWarnings } from "../../../components/cluster/runnerChoice";
+import { commandRunnerWarnings } from "../../../components/cluster/runnerChoice";
 import { planCluster } from "../../../config/clusterPlan";
 import type { ClusterConfig } from "../../../config/schema/cluster";
 import { hostKey, smallCluster } from "../../support/configs/examples";
@@ -21,41 +21,18 @@ function clusterOf(hosts: number, ssh: ClusterConfig["ssh"] = {}): ClusterConfig
 }
 
 describe("limits of runner: command", () => {
-    const variables = ["PULUMI_BACKEND_URL", "PULUMI_CREDENTIALS_PATH", "PULUMI_HOME", "SSH_AUTH_SOCK"];
     const environment = { ...process.env };
-    const startFolder = process.cwd();
     let folder: string;
     beforeEach(() => {
         folder = mkdtempSync(join(tmpdir(), "runner-"));
-        for (const name of variables) {
-            delete process.env[name];
-        }
-        process.env.PULUMI_HOME = folder;
+        delete process.env.SSH_AUTH_SOCK;
     });
     afterEach(() => {
-        process.chdir(startFolder);
-        delete process.env.PULUMI_HOME;
-        delete process.env.PULUMI_BACKEND_URL;
         Object.assign(process.env, environment);
         rmSync(folder, { recursive: true });
     });
 
     describe("with a bucket", () => {
-        const warnings = (hosts: number): string =>
-            chooseRunner(planCluster(clusterOf(hosts)), () => []).warnings.join();
-
-        it("warns above 30 hosts, with the backend that the CLI would choose", () => {
-            process.chdir(folder);
-            assert.equal(warnings(31), "");
-            writeFileSync("credentials.json", JSON.stringify({ current: "s3://state" }));
-            assert.match(warnings(31), /^With 31 hosts and the state in a bucket, 'runner: plugin'/);
-            assert.equal(warnings(30), "");
-            writeFileSync("Pulumi.yml", "backend: { url: 'file://.' }");
-            assert.equal(warnings(31), "");
-            process.env.PULUMI_BACKEND_URL = "azblob://state";
-            assert.match(warnings(31), /bucket/);
-        });
-
         it("makes init choose the plugin", async () => {
             const user = { say: () => {}, approves: async () => false, secret: async () => undefined };
             const trust = new Trust(join(folder, "known_hosts"), user);
