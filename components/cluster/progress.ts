@@ -1,8 +1,6 @@
-import * as pulumi from "@pulumi/pulumi";
-import { unreachedFunction } from "../pulumi/pluginTypes";
+import type * as pulumi from "@pulumi/pulumi";
 import { showPhase } from "../pulumi/status";
 import type { StepName } from "../pulumi/steps";
-import { someNames } from "./someNames";
 
 /** The engine puts two rows in any order if they come within one frame. */
 const millisecondsPerLook = 200;
@@ -79,48 +77,20 @@ export function currentPhases(work: Work[]): Map<Title, string> {
 }
 
 /**
- * Shows the current phases, until the returned timer is cleared: "join workers 2/8, 1 paused, not reached: w3-join".
+ * Shows the current phases, until the returned timer is cleared: "join workers 2/8, 1 paused".
  * @param work returns all that is known by now
- * @param unreached returns the names of steps whose hosts do not answer
  * @param paused number of paused workers
  */
-export function reportProgress(
-    cluster: pulumi.Resource,
-    work: () => Work[],
-    unreached: () => Promise<string[]>,
-    paused: number,
-): NodeJS.Timeout {
-    const prefix = `${pulumi.resourceName(cluster)}-`;
-    let [looks, last, shown, silent] = [0, "", new Set<Title>(), [] as string[]];
+export function reportProgress(cluster: pulumi.Resource, work: () => Work[], paused: number): NodeJS.Timeout {
+    let [looks, last, shown] = [0, "", new Set<Title>()];
     const look = (): void => {
         const isTime = ++looks % looksPerCount === 0;
         const current = currentPhases(work());
         const phases = [...current.values()].join(", ");
-        const remarks = [paused > 0 && `${paused} paused`, silent.length > 0 && `not reached: ${someNames(silent)}`];
-        const now = `${phases}${remarks}`;
-        if (phases && now !== last && (isTime || !shown.isSupersetOf(current))) {
-            showPhase(
-                phases,
-                remarks.filter((one) => one !== false),
-                cluster,
-            );
-            [last, shown] = [now, shown.union(current)];
-        }
-        // The answer is there for the next look. At the end of a run, the plugin gives none.
-        if ((looks + 1) % looksPerCount === 0) {
-            const own = (step: string): string[] => (step.startsWith(prefix) ? [step.slice(prefix.length)] : []);
-            unreached().then(
-                (steps) => {
-                    silent = steps.flatMap(own);
-                },
-                () => {},
-            );
+        if (phases && phases !== last && (isTime || !shown.isSupersetOf(current))) {
+            showPhase(phases, paused > 0 ? [`${paused} paused`] : [], cluster);
+            [last, shown] = [phases, shown.union(current)];
         }
     };
     return setInterval(look, millisecondsPerLook).unref();
-}
-
-export async function askPlugin(): Promise<string[]> {
-    const answer = await pulumi.runtime.invoke(unreachedFunction, {});
-    return answer.steps;
 }

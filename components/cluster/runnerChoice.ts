@@ -8,7 +8,6 @@ import { pluginOfProject, requirePlugin } from "../pulumi/requirePlugin";
 import { commandRunner } from "../ssh/commandRunner";
 import { type LastOutputsOf, pluginRunner, type StepRunner } from "../ssh/stepRunner";
 import type { StepInState } from "./previousCluster";
-import { askPlugin } from "./progress";
 
 type RunnerName = NonNullable<ClusterPlan["runner"]>;
 
@@ -32,8 +31,6 @@ export interface Runner {
     warnings: string[];
     /** @param state of the stack before this run */
     forSteps(state: Promise<LastOutputsOf>): StepRunner;
-    /** Returns the steps whose hosts do not answer. */
-    unreached(): Promise<string[]>;
 }
 
 /**
@@ -62,7 +59,7 @@ function runnerOf(steps: StepInState[]): RunnerName | undefined {
 
 function withPlugin(): Runner {
     requirePlugin();
-    return { name: "plugin", warnings: [], forSteps: () => pluginRunner, unreached: askPlugin };
+    return { name: "plugin", warnings: [], forSteps: () => pluginRunner };
 }
 
 function withCommands(plan: ClusterPlan): Runner {
@@ -70,7 +67,6 @@ function withCommands(plan: ClusterPlan): Runner {
         name: "command",
         warnings: commandRunnerWarnings(plan, process.env.SSH_AUTH_SOCK),
         forSteps: commandRunner,
-        unreached: async () => [],
     };
 }
 

@@ -1,9 +1,6 @@
 /** Type of the resource whose operations are in package/. It is part of URNs: never change it. */
 export const hostStepType = "kubeadm-ha:index:HostStep";
 
-/** Function of the plugin that returns the steps whose hosts it has not reached yet. */
-export const unreachedFunction = "kubeadm-ha:index:unreached";
-
 /** A `remote.Command`. With `runner: command`, every step is one. The PKI of an adopted cluster always is. */
 export const commandType = "command:remote:Command";
 export const stepTypes = [commandType, hostStepType];

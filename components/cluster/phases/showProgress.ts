@@ -41,7 +41,7 @@ export async function showProgress(run: Run): Promise<void> {
         }
         return [...work.values()];
     };
-    const timer = reportProgress(cluster, withOthers, inputs.runner.unreached, pausedWorkers(plan).length);
+    const timer = reportProgress(cluster, withOthers, pausedWorkers(plan).length);
     const hasSucceeded = await allSucceed(run.resourcesSoFar());
     clearInterval(timer);
     if (hasSucceeded) {

@@ -92,13 +92,7 @@ describe("progress of a run", () => {
 
     it("shows a new phase at once, and other changes every 5 seconds", async () => {
         const work = steps("m1 node", "m2 node", "m3 node", "w1 node");
-        const silent = ["other-w1-node", "prod-w1-node"];
-        reportProgress(
-            cluster,
-            () => work,
-            async () => silent,
-            1,
-        );
+        reportProgress(cluster, () => work, 1);
         await pass(1);
         work[0].isDone = true;
         await pass(1);
@@ -106,16 +100,10 @@ describe("progress of a run", () => {
         await pass(14);
         work[2].isDone = true;
         await pass(1);
-        silent.splice(0);
         await pass(5);
         assert.deepEqual(
             logged.map(({ message }) => message),
-            [
-                "update masters 0/3, 1 paused",
-                "update masters 2/3, 1 paused, not reached: w1-node",
-                "update workers 0/1, 1 paused, not reached: w1-node",
-                "update workers 0/1, 1 paused",
-            ],
+            ["update masters 0/3, 1 paused", "update masters 2/3, 1 paused", "update workers 0/1, 1 paused"],
         );
     });
 
