@@ -74,10 +74,7 @@ export class DrainTurns {
 
     /** Returns what ends the turn. */
     private add(footprint: Footprint): () => void {
-        let [resolve, reject] = [(): void => {}, (_: Error): void => {}];
-        const ended = new Promise<void>((...settle) => {
-            [resolve, reject] = settle;
-        });
+        const { promise: ended, resolve, reject } = Promise.withResolvers<void>();
         ended.catch(() => {}); // no node may be waiting
         const turn = { footprint, ended };
         this.begun.push(turn);

@@ -28,15 +28,11 @@ export class NetworkGuard {
     private readonly retries: number;
     /** Resolves to further dependencies of the add-on's objects, when they may change. */
     private readonly mayChange: Promise<pulumi.Resource[]>;
-    private allowChange!: (dependencies: Promise<pulumi.Resource[]>) => void;
+    private readonly allowed = Promise.withResolvers<pulumi.Resource[]>();
 
     constructor(private readonly run: Run) {
         this.retries = retriesAfter(...recordsIn(run.previous));
-        this.mayChange = run.work.start(
-            new Promise((resolve) => {
-                this.allowChange = resolve;
-            }),
-        );
+        this.mayChange = run.work.start(this.allowed.promise);
     }
 
     /** For the component `Addons`. */
@@ -85,7 +81,7 @@ export class NetworkGuard {
             isDue.then(async (isSo) => isSo && (await run.work.mayFollow(steps)) && this.runScript("begin")),
         );
         // After a failed step, the engine leaves out what depends on it.
-        this.allowChange(Promise.all([isDue, hasBegun]).then(([isSo, has]) => (isSo && !has ? steps : [])));
+        this.allowed.resolve(Promise.all([isDue, hasBegun]).then(([isSo, has]) => (isSo && !has ? steps : [])));
         return run.afterChecks(async () => {
             const [change, isGuarded] = await Promise.all([planned, hasBegun]);
             const isApplied = isGuarded && (await run.work.mayFollow(await objects).catch(() => false));
