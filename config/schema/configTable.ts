@@ -87,11 +87,11 @@ function row(place: string, schema: JsonSchema, required: boolean): Row {
 /** Empty for a setting that is rolled out. The fields of kubeadm's ClusterConfiguration have no rows, so its own row names the others. */
 function marksOf(place: string): string {
     if (place !== "kubeadm.clusterConfiguration") {
-        const mark = changeMarkOf(place) ?? "rolled out";
+        const mark = changeMarkOf(place);
         return mark === "rolled out" ? "" : mark;
     }
     return [...changeMarks]
-        .filter(([path, mark]) => path.startsWith(`${place}.`) && mark !== "rolled out")
+        .filter(([path]) => path.startsWith(`${place}.`))
         .map(([path, mark]) => `\`${path.slice(place.length + 1)}\`: ${mark}`)
         .join("; ");
 }

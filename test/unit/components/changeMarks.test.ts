@@ -53,7 +53,6 @@ describe("a change of a setting", () => {
         const mark = changeMarkOf(path);
         it(`${path}: ${mark}`, async () => {
             const change = changes.get(path);
-            assert.ok(mark, `mark ${path} in config/schema/changeMarks.ts`);
             assert.ok(change, `add a change of ${path} to test/support/configs/settingChanges.ts`);
             await checks[mark](path, change);
         });
@@ -121,12 +120,13 @@ function previewOf({ before, after }: SettingChange) {
     return { mistakes: changeMistakes(record, plan), warnings: changeWarnings(record, plan) };
 }
 
-/** Returns the paths of all settings. A marked value that is passed on as a whole, such as a type of kubeadm, is one. */
+/** Returns the paths of all settings. A value that is passed on as a whole, such as a type of kubeadm, is one. */
 function settingsBelow(schema: JsonSchema, path: string): string[] {
     const fields = variants(schema.items ?? schema)
         .flatMap(({ properties = {} }) => Object.entries(properties))
         .filter(([, { not }]) => !not);
-    if (fields.length === 0 || (changeMarks.has(path) && /kubeadm\.|\.(ssh|taints|extraArgs|cni)$/.test(path))) {
+    const hasSeveralMarks = /clusterConfiguration(\.dns|\.proxy)?$/.test(path);
+    if (fields.length === 0 || (!hasSeveralMarks && /kubeadm\.|\.(ssh|taints|extraArgs|cni)$/.test(path))) {
         return [path];
     }
     const prefix = path && `${path}${schema.items ? "[]" : ""}.`;
