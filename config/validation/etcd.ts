@@ -2,7 +2,6 @@ import type { CompleteClusterConfig } from "../schema/cluster";
 import { nodeAddress } from "../schema/nodeAddress";
 import type { Mistake } from "./configError";
 import { quotaMistakes } from "./etcdQuota";
-import { isFile } from "./files";
 
 /** Finds settings that are invalid with the configured etcd. */
 export function etcdMistakes(config: CompleteClusterConfig): Mistake[] {
@@ -72,14 +71,6 @@ function topologyMistakes(etcd: CompleteClusterConfig["etcd"]): Mistake[] {
               ]
             : [];
         return [...addresses, ...renewal, ...withoutVersion, ...allLost];
-    }
-    if (etcd.topology === "existing") {
-        return (["caFile", "certificateFile"] as const)
-            .filter((setting) => !isFile(etcd[setting]))
-            .map((setting) => ({
-                path: `cluster.etcd.${setting}`,
-                words: `"${etcd[setting]}" does not exist (paths are relative to the project)`,
-            }));
     }
     return [];
 }

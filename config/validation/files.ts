@@ -15,23 +15,17 @@ type ContentCheck = (file: FileText) => unknown;
 
 /** Finds configured files that cannot be read, and a broken manifest. Files for SSH are checked when they are read. */
 export function fileMistakes({ network: { cni }, kubeadm: { files }, etcd }: CompleteClusterConfig): Mistake[] {
-    const ofControlPlane = Object.entries(files).flatMap(
-        ([name, given]) => absenceOf(given, sayPath("cluster.kubeadm.files", [name]), "./audit-policy.yaml") ?? [],
+    const ofControlPlane = Object.entries(files).flatMap(([name, given]) =>
+        textMistakes(given, sayPath("cluster.kubeadm.files", [name]), "./audit-policy.yaml"),
     );
     const ofNetwork = typeof cni === "string" ? [] : manifestMistakes("cluster.network.cni.manifest", cni.manifest);
-    // etcdMistakes reports those that do not exist.
     const ofEtcd =
         etcd.topology === "existing"
-            ? (["caFile", "certificateFile"] as const)
-                  .filter((setting) => isFile(etcd[setting]))
-                  .flatMap((setting) => readMistakes(etcd[setting], `cluster.etcd.${setting}`))
+            ? (["caFile", "certificateFile"] as const).flatMap((setting) =>
+                  readMistakes(etcd[setting], `cluster.etcd.${setting}`),
+              )
             : [];
     return [...ofNetwork, ...ofControlPlane, ...ofEtcd];
-}
-
-/** Returns a mistake if the text is in a file that cannot be read. */
-export function absenceOf(given: TextOrFile, path: string, example: string): Mistake | undefined {
-    return textMistakes(given, path, example)[0];
 }
 
 /** Checks whether a path, relative to the project, is a file. */

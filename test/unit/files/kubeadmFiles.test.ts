@@ -1,5 +1,6 @@
 import { strict as assert } from "node:assert";
 import { readFileSync } from "node:fs";
+import { dirname } from "node:path";
 import { controlPlaneFiles } from "../../../components/hostFiles/controlPlaneFiles";
 import { patchFiles } from "../../../components/hostFiles/patches";
 import { planCluster } from "../../../config/clusterPlan";
@@ -82,6 +83,15 @@ describe("certificates in files", () => {
         assert.equal(
             planCluster(smallCluster({ pki: { external: { ...externalCa, caFile } } })).pki.external?.caFile,
             caFile,
+        );
+    });
+
+    it("are mistakes with the cause if those of an existing etcd cannot be read", () => {
+        const files = { caFile: "./none.crt", certificateFile: dirname(write(pem)) };
+        const etcd = { topology: "existing" as const, endpoints: ["https://192.0.2.31:2379"], ...files };
+        assert.throws(
+            () => planCluster(smallCluster({ etcd })),
+            /2 mistakes.*\n.*etcd\.caFile: "\.\/none\.crt" does not exist.*\n.*etcd\.certificateFile: .* is a folder/,
         );
     });
 
