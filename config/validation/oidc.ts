@@ -1,4 +1,3 @@
-import ipaddr from "ipaddr.js";
 import { FileError, orFileError } from "../files/fileError";
 import { readCertificates } from "../files/readCertificates";
 import type { CompleteClusterConfig } from "../schema/cluster";
@@ -30,52 +29,13 @@ export function oidcMistakes(config: CompleteClusterConfig): Mistake[] {
     ];
 }
 
-/** Warns about settings that the API servers accept, but with which logins would fail or give no rights. */
+/** Warns about a proxy for the issuers that would also get the API servers' requests within the cluster. */
 export function oidcWarnings(config: CompleteClusterConfig): string[] {
     const { oidc = [] } = config;
-    const ofIssuers = oidc.flatMap((one, index) =>
-        [...claimWarnings(one), ...routeWarnings(one, config)].map((words) => `${root}[${index}].${words}`),
-    );
     const proxiesAll =
         "cluster.kubeadm.clusterConfiguration.apiServer.extraEnvs has HTTPS_PROXY without NO_PROXY, so the API servers also send requests for kubelets and webhooks to the proxy. Add NO_PROXY (docs/team.md#log-in-with-openid-connect)";
     const lacksExceptions = oidc.length > 0 && hasVariable(config, "HTTPS_PROXY") && !hasVariable(config, "NO_PROXY");
-    return lacksExceptions ? [...ofIssuers, proxiesAll] : ofIssuers;
-}
-
-/** Source: k8s.io/apiserver, plugin/pkg/authenticator/token/oidc/oidc.go, which reads a required claim as a string */
-function claimWarnings({ prefix, adminGroups, groupsClaim, requiredClaims }: OidcIssuerConfig): string[] {
-    const noStrings = Object.entries(requiredClaims).filter(
-        ([claim, value]) => [groupsClaim, "aud"].includes(claim) || /^(true|false)$/.test(value),
-    );
-    return [
-        ...adminGroups
-            .filter((group) => group.startsWith(prefix))
-            .map(
-                (group) =>
-                    `adminGroups: "${group}" gets the prefix again, and becomes ${prefix}${group}. Write groups as they are in the tokens`,
-            ),
-        ...noStrings.map(
-            ([claim]) =>
-                `requiredClaims: the API servers refuse every token in which "${claim}" is a list or a boolean. Require only claims that are strings`,
-        ),
-    ];
-}
-
-function routeWarnings({ issuer }: OidcIssuerConfig, config: CompleteClusterConfig): string[] {
-    const { proxy, network } = config;
-    const { hostname } = new URL(issuer);
-    if (["svc", `svc.${network.dnsDomain}`].some((domain) => covers(domain, hostname))) {
-        return [
-            `issuer: ${issuer} is the name of a Service, but the API servers use their hosts' DNS. Use a name that the masters and your users can resolve`,
-        ];
-    }
-    return proxy?.https &&
-        !hasVariable(config, "HTTPS_PROXY") &&
-        !proxy.noProxy.some((entry) => covers(entry, hostname))
-        ? [
-              `issuer: the API servers do not use cluster.proxy. If they reach ${issuer} directly, add its host to proxy.noProxy; otherwise give them the proxy (docs/team.md#log-in-with-openid-connect)`,
-          ]
-        : [];
+    return lacksExceptions ? [proxiesAll] : [];
 }
 
 /** Go reads the variables for proxies in both cases. */
@@ -144,14 +104,4 @@ function apiServerArguments({ kubeadm, masters }: CompleteClusterConfig): Argume
 function serviceAccountIssuers({ network }: CompleteClusterConfig, given: Argument[]): string[] {
     const own = given.filter(({ name }) => name === "service-account-issuer").map(({ value }) => value);
     return [`https://kubernetes.default.svc.${network.dnsDomain}`, ...own];
-}
-
-/** Whether an entry of `noProxy`, a domain, an address or a network, stands for this host of a URL. */
-function covers(entry: string, hostname: string): boolean {
-    const host = hostname.replace(/[[\]]/g, "");
-    if (ipaddr.isValidCIDR(entry) && ipaddr.isValid(host)) {
-        const [address, network] = [ipaddr.parse(host), ipaddr.parseCIDR(entry)];
-        return address.kind() === network[0].kind() && address.match(network);
-    }
-    return entry === "*" || `.${host}`.endsWith(`.${entry.toLowerCase().replace(/^\*?\./, "")}`);
 }
