@@ -20,9 +20,7 @@ import { dateWarnings } from "./validation/dates";
 import { encryptionWarnings } from "./validation/encryption";
 import { endpointOf, endpointWarnings } from "./validation/endpoint";
 import { etcdWarnings } from "./validation/etcd";
-import { externalCaWarnings } from "./validation/externalCa";
 import { firewallWarnings } from "./validation/firewall";
-import { initWarnings } from "./validation/initHost";
 import { versionWarnings } from "./validation/kubernetesVersion";
 import { networkWarnings } from "./validation/networks";
 import { placedLoadBalancers } from "./validation/nodePaths";
@@ -134,14 +132,12 @@ export function planCluster(input: ClusterConfig, count?: number, name?: string,
             ...masterWarnings(masters.length, config.etcd),
             ...taintWarnings({ ...config, masters, workers }),
             ...etcdWarnings(config),
-            ...initWarnings(config, count),
             ...endpointWarnings(config),
             ...forwardWarnings({ ...config, masters, workers }),
             ...networkWarnings(config),
             ...versionWarnings(config),
             ...packageWarnings(config),
             ...firewallWarnings(config),
-            ...externalCaWarnings(config),
             ...validityWarnings(config),
             ...revokedWarnings(config),
             ...encryptionWarnings(config),

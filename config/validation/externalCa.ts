@@ -4,7 +4,6 @@ import { readText } from "../files/readText";
 import type { CompleteClusterConfig, ExternalCaConfig } from "../schema/cluster";
 import { nodeAddress } from "../schema/nodeAddress";
 import type { Mistake } from "./configError";
-import { placedNodes } from "./nodePaths";
 
 type CaFile = "caFile" | "frontProxyCaFile" | "etcdCaFile";
 
@@ -137,16 +136,4 @@ function addresses({ masters }: CompleteClusterConfig): Mistake[] {
                   },
               ],
     );
-}
-
-/** Warns about names that are too long for a common name (RFC 5280, ub-common-name). Not every CA enforces the limit. */
-export function externalCaWarnings(config: CompleteClusterConfig): string[] {
-    const prefix = "system:node:";
-    const longest = 64 - prefix.length;
-    return placedNodes(config)
-        .filter(({ node }) => config.pki.external && node.name.length > longest)
-        .map(
-            ({ path, node }) =>
-                `${path}.name: has ${node.name.length} characters; your CA may refuse more than ${longest}, because the common name ${prefix}NAME in a node's certificate has at most 64`,
-        );
 }

@@ -1,7 +1,7 @@
 import { strict as assert } from "node:assert";
 import { planCluster } from "../../../config/clusterPlan";
 import type { ClusterConfig } from "../../../config/schema/cluster";
-import { externalCa, smallCluster } from "../../support/configs/examples";
+import { smallCluster } from "../../support/configs/examples";
 
 describe("unusual settings", () => {
     const warningsOf = (changes: Partial<ClusterConfig>): string[] => planCluster(smallCluster(changes)).warnings;
@@ -15,13 +15,6 @@ describe("unusual settings", () => {
             /2 mistakes.*cluster\.kubeadm\.patches\["etcd\.yaml"\]: has no effect.*masters\[0\]\.kubeadm\.patches\["etcd\.yaml"\]: has no effect/s,
         );
         assert.deepEqual(warningsOf(patched), []);
-    });
-
-    it("warns of a name that an external CA may refuse", () => {
-        const workers = [52, 53].map((length) => ({ name: "w".repeat(length), host: `192.0.2.${length}` }));
-        const warnings = warningsOf({ workers, pki: { external: externalCa } });
-        assert.match(warnings.join("\n"), /^cluster\.workers\[1\]\.name: has 53 characters; .* more than 52.*$/);
-        assert.deepEqual(warningsOf({ workers }), []);
     });
 
     it('refuses the preflight error "all"', () => {
