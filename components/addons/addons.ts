@@ -30,7 +30,7 @@ import {
     type ManifestOptions,
     nameOf,
 } from "./manifest";
-import { type NetworkManifest, networkManifest } from "./networkManifest";
+import type { NetworkManifest } from "./networkManifest";
 import { type AddonResource, foreignObjects, type Ownership, ownershipOf } from "./ownership";
 import { freeRelease } from "./pendingRelease";
 import { policyAgentObjects } from "./policyAgent";
@@ -41,7 +41,7 @@ import { UpgradeGuard } from "./upgradeGuard";
 
 export interface AddonsArgs {
     plan: ClusterPlan;
-    /** Default: it is read from the file or URL in `plan`. */
+    /** Only for Calico, and for a manifest of the user. */
     manifest?: NetworkManifest;
     /** Those of `addons`, by name. Default: they are read from the files or URLs in `plan`. */
     manifests?: Map<string, LoadedManifest>;
@@ -153,7 +153,7 @@ export class Addons extends pulumi.ComponentResource {
     }
 
     private network(): pulumi.Output<pulumi.Resource>[] {
-        const { plan, prepared, reconciled = [] } = this.args;
+        const { plan, manifest, prepared, reconciled = [] } = this.args;
         const { cni, podSubnet } = plan.network;
         if (cni === "none") {
             return [];
@@ -162,7 +162,6 @@ export class Addons extends pulumi.ComponentResource {
             // Its agents may use the endpoint, and a new one works only after the masters have it.
             return [pulumi.output(this.chart("network", cilium(plan), [...prepared, ...reconciled]))];
         }
-        const { manifest = networkManifest(plan) } = this.args;
         const loaded = manifest ?? {
             objects: flannel({ podSubnet, pluginOnHosts: plan.packages.source === "bundle" }),
         };

@@ -43,7 +43,7 @@ export function installChart(
     resourceName: string,
     { name, chart, repository, version, namespace = defaultNamespace, values = {}, valuesFrom, waitSeconds }: Chart,
     { after, deletedWith, ...options }: ManifestOptions,
-    history?: ChartHistory,
+    history: ChartHistory,
 ): Release {
     const source = isLocalChart(chart)
         ? // The provider does not see changes in a chart's files.
@@ -64,30 +64,32 @@ export function installChart(
     const attempt = resolved(pulumi.jsonStringify(args).apply(shortDigest)).then(async (digest) => ({
         release: `${namespace}/${name}`,
         digest,
-        reversals: (await history?.reversals(digest)) ?? 0,
+        reversals: await history.reversals(digest),
     }));
     /** A password could be guessed with the digest. A preview may not know it. */
     const secretOf = (value: (known: ChartAttempt) => unknown): pulumi.Output<unknown> =>
         pulumi.secret(pulumi.all([attempt, pulumi.jsonStringify(args)]).apply(([known]) => value(known)));
     const earlier = afterWork(
-        attempt.then((known) => history?.beforeHelm(namespace, known)),
+        attempt.then((known) => history.beforeHelm(namespace, known)),
         [deletedWith, ...after],
     );
     const { parent } = options;
-    const begun =
-        history &&
-        new Bookkeeping(history.attemptName, { input: secretOf((known) => known) }, { parent, dependsOn: earlier });
+    const begun = new Bookkeeping(
+        history.attemptName,
+        { input: secretOf((known) => known) },
+        { parent, dependsOn: earlier },
+    );
     const dependsOn = Promise.resolve(earlier).then(async (resources) => {
         // The program waits for a record that `--target` may leave out.
-        await resolved(begun?.urn);
-        return begun && !(await history?.lacksAttempt()) ? [...resources, begun] : resources;
+        await resolved(begun.urn);
+        return (await history.lacksAttempt()) ? resources : [...resources, begun];
     });
     // Since 4.30, the plugin keeps null anyway, and warns of this input. But removing only the input would upgrade the release.
     // The toolchain's build of the plugin is older, and sets the variable.
     const allowNullValues =
         args.allowNullValues &&
         attempt.then(async (known) =>
-            process.env.KUBEADM_HA_ALLOW_NULL_VALUES || (await history?.hadNullsAllowed(known)) ? true : undefined,
+            process.env.KUBEADM_HA_ALLOW_NULL_VALUES || (await history.hadNullsAllowed(known)) ? true : undefined,
         );
     const own = "description" in source ? source.description : undefined;
     const description = attempt.then(({ reversals }) =>

@@ -48,13 +48,6 @@ export interface ManifestContext {
     foreign(objects: KubernetesObject[]): Promise<KubernetesObject[] | undefined>;
 }
 
-const emptyCluster: ManifestContext = {
-    readyMaster: async () => undefined,
-    wasStarted: async () => false,
-    ownership: async () => ({ isShared: false }),
-    foreign: async () => [],
-};
-
 /**
  * The objects of a manifest, one plain resource each. No other form can be previewed while the API server is
  * unreachable. By default, nothing waits for readiness, because pods wait for nodes and, without a network, nodes wait for pods.
@@ -63,12 +56,7 @@ export class Manifest extends pulumi.ComponentResource {
     /** One for each object, except for Jobs that have run and that a refresh has dropped. */
     readonly resources: Promise<pulumi.Resource[]>;
 
-    constructor(
-        name: string,
-        objects: KubernetesObject[],
-        opts: ManifestOptions,
-        context: ManifestContext = emptyCluster,
-    ) {
+    constructor(name: string, objects: KubernetesObject[], opts: ManifestOptions, context: ManifestContext) {
         const { deletedWith, after, ...options } = opts;
         super(manifestType, name, {}, options);
         this.resources = withOptions(objects, context, this).then((all) => {
