@@ -1,21 +1,22 @@
 import { X509Certificate } from "node:crypto";
 import { remote } from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
+import * as random from "@pulumi/random";
 import * as tls from "@pulumi/tls";
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { readText } from "../../config/files/readText";
 import type { ExternalCaConfig } from "../../config/schema/cluster";
 import { validityHours } from "../../config/validation/certificateValidity";
-import { undeliver } from "../hostFiles/delivery";
+import { deliver, undeliver } from "../hostFiles/delivery";
 import { keptPki } from "../migrations/2-steps";
 import { irreplaceable } from "../pulumi/irreplaceable";
-import { isMocked, placeholder } from "../pulumi/mocks";
+import { isMocked, parsedOr, placeholder } from "../pulumi/mocks";
 import type { Host } from "../ssh/host";
 import { CertificateAuthority } from "./certificateAuthority";
 import { CertificateSigner } from "./certificateSigner";
 import type { RecoveredPki } from "./recovered";
 import { RenewalClock } from "./renewalTrigger";
-import { Seal } from "./seal";
+import { sealFile, unseal } from "./seal";
 import type { CaName } from "./signingRequest";
 
 /** Certificate of a CA, and its key or a signer that uses it: PEM, the key secret. */
@@ -167,12 +168,13 @@ export interface ImportedPki {
  * it has no command, so no update can run anything or lose the PKI.
  */
 export function adoptedPki(name: string, from: PkiImport | ImportedPki, opts: pulumi.CustomResourceOptions): PkiSource {
-    const seal = new Seal(`${name}-source-seal`, opts);
+    const seal = new random.RandomPassword(`${name}-source-seal`, { length: 48, special: false }, opts);
+    const password = irreplaceable("result", seal).result;
     const read =
         "host" in from
             ? from.host.register(
                   "pki-source-read",
-                  { files: seal.file.apply((file) => [file]) },
+                  { files: pulumi.secret(password.apply((text) => [sealFile(text)])) },
                   { ...opts, dependsOn: from.after, additionalSecretOutputs: ["stdout"] },
               ).stdout
             : from.checked.then(() => "");
@@ -182,7 +184,10 @@ export function adoptedPki(name: string, from: PkiImport | ImportedPki, opts: pu
         { ...opts, additionalSecretOutputs: ["stdout"], ignoreChanges: ["stdin"] },
     );
     const sealed = pulumi.all([kept.stdout, kept.stdin]).apply(([stdout, stdin]) => keptPki(stdout, stdin));
-    const files = seal.open(sealed).apply(undeliver);
+    const opened = pulumi
+        .all([sealed, password])
+        .apply(([text, key]) => parsedOr(deliver([]), () => unseal(text, key)));
+    const files = pulumi.secret(opened).apply(undeliver);
     const secret = (file: string) =>
         files.apply((contents) => contents[file] ?? (isMocked() ? placeholder : undefined));
     const known = (file: string) => pulumi.unsecret(secret(file));

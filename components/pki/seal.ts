@@ -1,9 +1,5 @@
 import { createDecipheriv, pbkdf2Sync } from "node:crypto";
-import * as pulumi from "@pulumi/pulumi";
-import * as random from "@pulumi/random";
-import { type DeliveredFile, deliver } from "../hostFiles/delivery";
-import { irreplaceable } from "../pulumi/irreplaceable";
-import { parsedOr } from "../pulumi/mocks";
+import type { DeliveredFile } from "../hostFiles/delivery";
 import { lastLine } from "../ssh/lastLine";
 
 /** The password as a file for the host, in memory. It exists while the step runs. */
@@ -12,35 +8,9 @@ export function sealFile(password: string): DeliveredFile {
 }
 
 /**
- * Transfers secrets from a host to this program. The host encrypts them (hosts/lib/core/seal.sh), with a password from
- * stdin. So no message or log on the way can show them.
+ * A host encrypts the secrets that it sends (hosts/lib/core/seal.sh), with a password from stdin. So no message or log on the way can
+ * show them. This reverses its `openssl enc -aes-256-cbc -pbkdf2 -iter 10000 -md sha256 -base64`.
  */
-export class Seal {
-    private readonly password: pulumi.Output<string>;
-
-    constructor(name: string, opts: pulumi.CustomResourceOptions) {
-        this.password = irreplaceable(
-            "result",
-            new random.RandomPassword(name, { length: 48, special: false }, opts),
-        ).result;
-    }
-
-    /** The password as a file for the host, a secret. */
-    get file(): pulumi.Output<DeliveredFile> {
-        return pulumi.secret(this.password.apply(sealFile));
-    }
-
-    /** Decrypts what the host has encrypted. The result is a secret. */
-    open(sealed: pulumi.Output<string>): pulumi.Output<string> {
-        return pulumi.secret(
-            pulumi
-                .all([sealed, this.password])
-                .apply(([text, password]) => parsedOr(deliver([]), () => unseal(text, password))),
-        );
-    }
-}
-
-/** Reverses `openssl enc -aes-256-cbc -pbkdf2 -iter 10000 -md sha256 -base64`. */
 export function unseal(sealed: string, password: string): string {
     const bytes = Buffer.from(lastLine(sealed), "base64");
     if (bytes.subarray(0, 8).toString("latin1") !== "Salted__") {
