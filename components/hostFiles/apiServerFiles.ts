@@ -1,6 +1,4 @@
 import type { ClusterPlan } from "../../config/clusterPlan";
-import { writeYaml } from "../../config/files/writeYaml";
-import { minorOf } from "../../config/schema/kubernetesVersions";
 
 /** Subjects that the API server reads from a file, with the argument that names it. */
 const argumentOf = {
@@ -56,11 +54,4 @@ export function withApiServerFiles(
             },
         },
     };
-}
-
-/** Adds an AuthenticationConfiguration with these fields. API servers read only one. */
-export function withAuthentication(plan: ClusterPlan, file: string, fields: object): ClusterPlan {
-    const apiVersion = `apiserver.config.k8s.io/${minorOf(plan.kubernetesVersion) < 34 ? "v1beta1" : "v1"}`;
-    const text = writeYaml({ apiVersion, kind: "AuthenticationConfiguration", ...fields }, { lineWidth: 0 });
-    return withApiServerFiles(plan, "authentication", { [file]: text });
 }

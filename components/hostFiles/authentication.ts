@@ -1,8 +1,10 @@
 import type { ClusterPlan } from "../../config/clusterPlan";
 import { readCertificates } from "../../config/files/readCertificates";
+import { writeYaml } from "../../config/files/writeYaml";
+import { minorOf } from "../../config/schema/kubernetesVersions";
 import type { OidcIssuerConfig } from "../../config/schema/oidc";
-import { healthOnly, healthOnlyFile, limitingAnonymousRequests } from "./anonymousRequests";
-import { withAuthentication } from "./apiServerFiles";
+import { healthOnly, healthOnlyFile } from "./anonymousRequests";
+import { withApiServerFiles } from "./apiServerFiles";
 
 export const oidcOnlyFile = "kubeadm-ha-oidc.yaml";
 
@@ -12,15 +14,16 @@ export const oidcOnlyFile = "kubeadm-ha-oidc.yaml";
  * Source: https://kubernetes.io/docs/reference/access-authn-authz/authentication/#using-authentication-configuration
  */
 export function authenticating(plan: ClusterPlan): ClusterPlan {
-    const { oidc = [], anonymousRequests } = plan;
-    if (oidc.length === 0) {
-        return limitingAnonymousRequests(plan);
+    const jwt = (plan.oidc ?? []).map(authenticator);
+    const isLimited = plan.anonymousRequests === "health";
+    if (jwt.length === 0 && !isLimited) {
+        return plan;
     }
-    const jwt = oidc.map(authenticator);
+    const apiVersion = `apiserver.config.k8s.io/${minorOf(plan.kubernetesVersion) < 34 ? "v1beta1" : "v1"}`;
+    const fields = { ...(jwt.length > 0 && { jwt }), ...(isLimited && { anonymous: healthOnly }) };
+    const text = writeYaml({ apiVersion, kind: "AuthenticationConfiguration", ...fields }, { lineWidth: 0 });
     // `npm run cis` tells by the file's name whether anonymous requests are limited.
-    return anonymousRequests === "health"
-        ? withAuthentication(plan, healthOnlyFile, { jwt, anonymous: healthOnly })
-        : withAuthentication(plan, oidcOnlyFile, { jwt });
+    return withApiServerFiles(plan, "authentication", { [isLimited ? healthOnlyFile : oidcOnlyFile]: text });
 }
 
 function authenticator(settings: OidcIssuerConfig): object {

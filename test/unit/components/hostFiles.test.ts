@@ -2,8 +2,8 @@ import { strict as assert } from "node:assert";
 import { stringify } from "yaml";
 import { flannel } from "../../../components/addons/flannel";
 import { accessRules, administratorsGroup } from "../../../components/hostFiles/accessRules";
-import { limitingAnonymousRequests } from "../../../components/hostFiles/anonymousRequests";
 import { loggingRequests } from "../../../components/hostFiles/auditPolicy";
+import { authenticating } from "../../../components/hostFiles/authentication";
 import { containerdConfiguration } from "../../../components/hostFiles/containerdConfiguration";
 import { controlPlaneFiles } from "../../../components/hostFiles/controlPlaneFiles";
 import { coreDnsPatch } from "../../../components/hostFiles/coreDnsPatch";
@@ -72,7 +72,7 @@ describe("rendered files", () => {
         assertGolden("init-revoked.yaml", [initConfiguration(refusing, refusing.masters[0]), ...files].join("\n"));
     });
     it("kubeadm init: anonymous requests only for health endpoints", () => {
-        const limiting = limitingAnonymousRequests(planCluster(smallCluster({ anonymousRequests: "health" })));
+        const limiting = authenticating(planCluster(smallCluster({ anonymousRequests: "health" })));
         const files = controlPlaneFiles(limiting).map(({ path, content }) => `## ${path}\n${content}`);
         assertGolden("init-anonymous.yaml", [initConfiguration(limiting, limiting.masters[0]), ...files].join("\n"));
     });
