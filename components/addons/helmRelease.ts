@@ -10,8 +10,10 @@ export interface ReleaseName {
     namespace: string;
 }
 
+export const releaseType = "kubernetes:helm.sh/v3:Release";
+
 export function isRelease({ type }: Pick<AddonResource, "type">): boolean {
-    return type.endsWith(":Release");
+    return type === releaseType;
 }
 
 /**

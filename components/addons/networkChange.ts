@@ -7,6 +7,7 @@ import { valueAt } from "../../config/validation/settingPath";
 import { containersOf } from "./calico";
 import { cilium } from "./cilium";
 import { flannel } from "./flannel";
+import { isRelease, releaseType } from "./helmRelease";
 import { holdsData } from "./holdsData";
 import { nameOf } from "./manifest";
 
@@ -23,8 +24,6 @@ type Removed = NonNullable<ClusterPlan["network"]["removeCni"]>;
 
 /** Parts of the names of other add-ons' DaemonSets. One that is missing here gets a warning instead of a refusal. */
 const otherAgents = ["antrea", "canal", "kindnet", "kube-ovn", "kube-router", "ovnkube", "weave"];
-
-const releaseType = "kubernetes:helm.sh/v3:Release";
 
 const guide = "docs/network.md, 'Change the add-on'";
 
@@ -231,10 +230,6 @@ function namesOf(parts: NetworkPart[], kind: string): string[] {
 
 function isCalicoOperator({ type, name }: NetworkPart): boolean {
     return type.endsWith(":Deployment") && name.endsWith("-tigera-operator");
-}
-
-function isRelease({ type }: NetworkPart): boolean {
-    return type === releaseType;
 }
 
 function refuse(words: string): never {

@@ -3,6 +3,7 @@ import type { ClusterPlan } from "../../config/clusterPlan";
 import type { Tree } from "../../config/files/tree";
 import { hasOwnEncryption } from "../../config/validation/encryption";
 import type { BroughtKeys } from "../hostFiles/encryptionConfiguration";
+import { keysOfProviders } from "../hostFiles/keyRing";
 import { pathsOf } from "./namedFiles";
 import { extrasIn, filesOfStack } from "./stackSettings";
 import { parseEdited } from "./staticPod";
@@ -47,11 +48,9 @@ export function broughtKeys(plan: ClusterPlan, stored?: BroughtKeys, isDecrypted
 
 /** The providers with keys that the user has removed from the file. */
 function retired({ providers }: BroughtKeys, former?: BroughtKeys): Tree[] {
-    const keysOf = (provider: Tree): { secret: string }[] =>
-        (Object.values(provider)[0] as { keys?: { secret: string }[] })?.keys ?? [];
-    const present = providers.flatMap(keysOf).map(({ secret }) => secret);
+    const present = keysOfProviders(providers).map(({ secret }) => secret);
     return (former?.providers ?? []).filter((provider) =>
-        keysOf(provider).some(({ secret }) => !present.includes(secret)),
+        keysOfProviders([provider]).some(({ secret }) => !present.includes(secret)),
     );
 }
 

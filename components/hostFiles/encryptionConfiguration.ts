@@ -1,8 +1,8 @@
-import { createHash } from "node:crypto";
 import type { Tree } from "../../config/files/tree";
 import { writeYaml } from "../../config/files/writeYaml";
 import type { EncryptionConfig } from "../../config/schema/encryption";
 import type { EncryptionKey } from "./keyRing";
+import { shortDigest } from "./shortDigest";
 
 /** Path on masters. kubeadm makes this folder available to the API server. */
 export const encryptionFile = "/etc/kubernetes/pki/kubeadm-ha-encryption.yaml";
@@ -91,5 +91,5 @@ export function generatedKey(generation: number, secret: string): EncryptionKey 
 
 /** Every value in etcd begins with the name of its key. The digest tells apart keys of the same generation. */
 function nameOf(generation: number, secret: string): string {
-    return `key${generation}-${createHash("sha256").update(secret).digest("hex").slice(0, 8)}`;
+    return `key${generation}-${shortDigest(secret, 8)}`;
 }

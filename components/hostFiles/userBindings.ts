@@ -1,7 +1,7 @@
-import { createHash } from "node:crypto";
 import type { UserConfig } from "../../config/schema/users";
 import { binding } from "./accessRules";
 import { type DeliveredFile, listFile } from "./delivery";
+import { shortDigest } from "./shortDigest";
 
 /** An entry of `users`, with the group that only its present kubeconfig has. */
 export interface Login extends UserConfig {
@@ -9,7 +9,8 @@ export interface Login extends UserConfig {
     end?: string;
 }
 
-const digestOf = (text: string): string => createHash("sha256").update(text).digest("hex").slice(0, 16);
+/** Clusters store these in the labels and names of bindings: never change the length. */
+const digestOf = (text: string): string => shortDigest(text, 16);
 
 /** For hosts/steps/grant-access.sh, which deletes the bindings of all other logins. */
 export function keptLoginsFiles(logins: Login[]): DeliveredFile[] {
