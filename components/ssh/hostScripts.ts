@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { buffer } from "node:stream/consumers";
 import { gzipSync } from "fflate";
 import { pack } from "tar-stream";
 import type { ClusterPlan } from "../../config/clusterPlan";
@@ -178,11 +179,7 @@ async function makeArchive(names: string[]): Promise<string> {
         );
     }
     tar.finalize();
-    const chunks: Uint8Array[] = [];
-    for await (const chunk of tar) {
-        chunks.push(chunk as Uint8Array);
-    }
-    return Buffer.from(gzipSync(Buffer.concat(chunks), { level: 7, mtime: 0 })).toString("base64");
+    return Buffer.from(gzipSync(await buffer(tar), { level: 7, mtime: 0 })).toString("base64");
 }
 
 /** Removes comments, but not the line that names the interpreter. A # before a quote may be a part of a string. */
