@@ -6,20 +6,15 @@ import { lacksKubeProxy } from "../../config/validation/lacksKubeProxy";
 import { ciliumIsProxy } from "./cilium";
 import { sharedNodes } from "./takenPorts";
 
-/** Source: kubernetes/enhancements, keps/sig-network/5495-deprecate-ipvs-mode-in-kube-proxy */
-const ipvsWarning =
-    "cluster.kubeadm.kubeProxyConfiguration.mode: ipvs is deprecated, and Kubernetes plans to turn it off by default in 1.40, and to remove it in 1.43; set mode: nftables (docs/network.md#kube-proxy)";
-
 /**
- * Returns a warning if kube-proxy has a deprecated mode, or if it is off, and the network add-on does not do its work. The validation
- * refuses the latter for `calico`.
+ * Returns a warning if kube-proxy is off, and the network add-on does not do its work. The validation refuses that for `calico`.
  * Source: flannel-io/flannel, NewSubnetManager in pkg/subnet/kube/kube.go
  * @param objects of its manifest
  * @throws ConfigError if a new cluster has no add-on that could be another proxy
  */
 export function checkServiceProxy(plan: ClusterPlan, objects: KubernetesObject[], isNew: boolean): string[] {
     if (!lacksKubeProxy(plan.kubeadm)) {
-        return plan.kubeadm.kubeProxyConfiguration.mode === "ipvs" ? [ipvsWarning] : [];
+        return [];
     }
     const { cni, cniValues } = plan.network;
     const hasFlannel =

@@ -245,13 +245,6 @@ describe("the network add-on", () => {
             assert.throws(() => checked(ciliumValues({ kubeProxyReplacement: false }), true), /Services do not work/);
         });
 
-        it("gets no warning of kube-proxy's mode, unlike one with ipvs", () => {
-            const withMode = (mode: string, more = {}) => ({ kubeadm: { kubeProxyConfiguration: { mode }, ...more } });
-            assert.match(checked({}, false, withMode("ipvs")), /kubeProxyConfiguration\.mode: .* set mode: nftables/);
-            assert.equal(checked({}, false, withMode("nftables")), "");
-            assert.equal(checked({ cni: "none" }, false, withMode("ipvs", kubeadm)), "");
-        });
-
         it("gets a warning if the cluster exists, or may have another proxy", async () => {
             assert.match(checked({}, false), ofDefault);
             assert.match(checked(manifest(ofFlannel), true), ofDefault);
