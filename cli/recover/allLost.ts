@@ -1,5 +1,8 @@
+import { listFile } from "../../components/hostFiles/delivery";
 import { type Failure, failedAtInWords, seemsToRun } from "../../components/ssh/failure";
 import { commandLine } from "../../config/commandLine";
+import { bindPortOf, hostAndPortOf } from "../../config/schema/formats";
+import { nodeAddress } from "../../config/schema/nodeAddress";
 import { type Outcome, runStep } from "../hostSteps";
 import { listSnapshots, storedSnapshots } from "../snapshots";
 import type { ClusterInState, HostInState } from "../stack/clusterInState";
@@ -17,9 +20,6 @@ export interface AllLostOptions extends CommandOptions {
     /** The upload to restore, or "none". Default: the newest. */
     snapshot?: string;
 }
-
-/** Number of workers that are asked whether the endpoint still leads to an API server. */
-const askedWorkers = 5;
 
 /**
  * Lets the next `pulumi up` create the cluster again on new hosts, with the same PKI and from an upload, after all of its masters were lost.
@@ -43,11 +43,12 @@ export async function forgetLostCluster({ agreed, say, stack, snapshot }: AllLos
 
     say(`Checks that no part of the control plane of ${cluster.name} answers …`);
     const controlPlane = controlPlaneOf(cluster);
-    const hosts = [...controlPlane, ...loadBalancers, ...workers.slice(0, askedWorkers)];
-    const answers = await runStep({ hosts, ...surveyStep, say });
+    const hosts = [...controlPlane, ...loadBalancers, ...workers];
+    const answers = await runStep({ hosts, ...surveyStep, files: [listFile("survey-ports", portsOf(cluster))], say });
     const hasEtcd = refuseLiving(cluster, answers);
     const lost = hasEtcd ? masters : controlPlane;
     refuseTroubled(lost, answers);
+    refuseReached(lost, answers);
     const stored = hasEtcd ? undefined : await snapshotsInBucket(cluster);
     const upload = hasEtcd ? undefined : await uploadToRestore(cluster, stored, snapshot, say);
     const answering = cluster.etcdHosts.filter(({ name }) => !hasEtcd && "stdout" in (answers.get(name) as Outcome));
@@ -162,6 +163,44 @@ function refuseTroubled(lost: HostInState[], answers: Map<string, Outcome>): voi
     });
     if (troubled.length > 0) {
         throw new Error([...notLostInWords(troubled), "Nothing was changed."].join("\n"));
+    }
+}
+
+/** Where the control plane listens, also without a quorum: "NAME HOST PORT" (hosts/steps/survey.sh). */
+function portsOf({ masters, etcdHosts, hasExternalEtcd, applied }: ClusterInState): string[] {
+    const { masters: listed = [], etcd, kubeadm = {} } = applied?.config ?? {};
+    const entries = [...listed, ...(etcd?.topology === "external" ? etcd.hosts : [])];
+    const line = ({ name, connection }: HostInState, port: number): string => {
+        const host = connection.host as string;
+        const nodeIp = entries.find((entry) => entry.name === name)?.nodeIp;
+        return `${name} ${nodeAddress({ host, nodeIp }) ?? host} ${port}`;
+    };
+    const members = hasExternalEtcd && etcdHosts === masters ? [] : etcdHosts;
+    return [
+        ...masters.map((master) => line(master, bindPortOf({ kubeadm }))),
+        ...members.flatMap((member) => [line(member, 2379), line(member, 2380)]),
+    ];
+}
+
+/** A host that others reach is only unreachable from here. */
+function refuseReached(lost: HostInState[], answers: Map<string, Outcome>): void {
+    const silent = lost.map(({ name }) => name).filter((name) => "failed" in (answers.get(name) as Outcome));
+    const reached = new Map<string, string>();
+    for (const [witness, outcome] of answers) {
+        const lines = "stdout" in outcome ? outcome.stdout.matchAll(/^listens=(\S+) (\S+) (\d+)$/gm) : [];
+        for (const [, name, host, port] of lines) {
+            reached.set(name, `  ${witness} reaches ${name} at ${hostAndPortOf(host, Number(port))}`);
+        }
+    }
+    const signs = silent.flatMap((name) => reached.get(name) ?? []);
+    if (signs.length > 0) {
+        throw new Error(
+            [
+                "These hosts cannot be asked from this machine, but their API server or etcd still runs:",
+                ...signs,
+                "Restore your SSH access, or switch them off if you do not need their data. If another machine has such an address now, close these ports there for the cluster's hosts. Then run this again. Nothing was changed.",
+            ].join("\n"),
+        );
     }
 }
 

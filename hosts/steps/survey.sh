@@ -1,6 +1,7 @@
-# survey: runs before a recovery. Prints how current the data of this host's etcd member is, and which API servers are
-# ready. Changes nothing, but starts a member whose restart kubelet delays (CrashLoopBackOff).
+# survey: runs before a recovery. Prints how current the data of this host's etcd member is, which API servers are ready, and
+# which of the given ports this host reaches. Changes nothing, but starts a member whose restart kubelet delays (CrashLoopBackOff).
 set -euo pipefail
+. "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/etcd/etcd.sh"
@@ -10,6 +11,8 @@ set -euo pipefail
 . "$STEP_LIB/node/manifests.sh"
 
 readonly node_settings=/etc/kubeadm-ha/host.conf balancer_settings=/etc/kubeadm-ha/load-balancer.conf
+# Optional, one per line: "NAME HOST PORT" (cli/recover/allLost.ts).
+readonly asked_ports=/run/kubeadm-ha/survey-ports
 
 start_member() {
   end_lone_etcd
@@ -35,6 +38,16 @@ tell_member() {
 
 tell_ready() { ! within 3 curl --silent --insecure --max-time 3 --output /dev/null --fail "https://$1/readyz" || echo "ready=$1"; }
 
+# Tries all at once, because each dead host takes the whole time. The subshell waits only for these.
+tell_listeners() (
+  local name host port
+  while read -r name host port; do
+    if timeout 5 bash -c ": </dev/tcp/$host/$port" 2>/dev/null; then echo "listens=$name $host $port"; fi &
+  done <"$asked_ports"
+  wait
+)
+
+receive_files
 if [ -e "$node_settings" ]; then
   . "$node_settings"
   tell_member
@@ -46,3 +59,4 @@ fi
 if [ -e "$balancer_settings" ]; then
   for back_end in $(back_ends_of "$nginx_conf"); do tell_ready "$back_end"; done
 fi
+if [ -e "$asked_ports" ]; then tell_listeners; fi
