@@ -39,8 +39,9 @@ function continuesSecret(above: string[], text: string): boolean {
 
 const withOnlyIndent = (text: string): string => text.replace(/[^\s-].*/s, mask);
 
-export function withoutSecrets(text: string): string {
-    return text.replace(secretValue, `$1${mask}`).replace(loginInUrl, mask).replace(encodedText, mask);
+/** @param hide returns what is shown of a secret's name with the rest of its line */
+export function withoutSecrets(text: string, hide = (_all: string, name: string): string => name + mask): string {
+    return text.replace(secretValue, hide).replace(loginInUrl, mask).replace(encodedText, mask);
 }
 
 function onlyFieldName(text: string): string {

@@ -27,11 +27,28 @@ const introduced = [
 /** The whole ID of a container would be masked like a key. Its beginning is what crictl shows. */
 const containerId = /((?:container|sandbox|\btask|\bid)\w*[\s=\\"']+[0-9a-f]{13})[0-9a-f]{51}\b/gi;
 
+/** Causes of failed requests. They have only fixed words and IP addresses, so they cannot have a secret. */
+const causes = [
+    /\bdial tcp (?:\d{1,3}(?:\.\d{1,3}){3}|\[[\da-f:]+\]):\d{1,5}(?=: )/,
+    /\b(?:connect: )?(?:connection (?:refused|timed out)|no route to host|network is unreachable)/,
+    /\b(?:connection reset by peer|no such host|i\/o timeout|context (?:deadline exceeded|canceled))/,
+    /\b(?:net\/http: TLS handshake timeout|http2: client connection lost|etcdserver: request timed out)/,
+    /\bx509: certificate (?:has expired or is not yet valid|signed by unknown authority)/,
+    /(?<=" )(?:is forbidden|not found)\b|\bno relationship found between node/,
+    /(?<=: )(?:Unauthorized|EOF)(?=\\*"|$)/,
+];
+const cause = new RegExp(causes.map(({ source }) => source).join("|"), "g");
+
+/** The end of a secret is not known, so the rest of its line goes. In "failed to fetch token: …", that has the cause. */
+function hide(all: string, before: string): string {
+    return [before + mask, ...(all.match(cause) ?? [])].join(": ");
+}
+
 /** Returns a log without control characters, the remembered secrets, and all that has the form or the name of a secret. */
 export function maskedLog(log: string): string {
     const known = masked(log).replaceAll("\r", "").replace(containerId, "$1").replace(secretForm, mask);
-    const text = introduced.reduce((rest, pattern) => rest.replace(pattern, `$1${mask}`), known);
-    return withoutSecrets(text).replaceAll(/[^\P{Cc}\t\n]/gu, "?");
+    const text = introduced.reduce((rest, pattern) => rest.replace(pattern, hide), known);
+    return withoutSecrets(text, hide).replaceAll(/[^\P{Cc}\t\n]/gu, "?");
 }
 
 /** Adds to the remembered secrets. A log may have one in a URL, in base64, or line by line. The frame of PEM tells other keys. */

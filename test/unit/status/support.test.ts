@@ -54,6 +54,39 @@ describe("logs for a bug report", () => {
         assert.match(maskedLog(log), /^next$/m);
     });
 
+    it("keep the cause of an error about a token", () => {
+        const url = "https://192.0.2.10:6443/api/v1/namespaces/kube-system/serviceaccounts/flannel/token";
+        const refused = "dial tcp 192.0.2.10:6443: connect: connection refused";
+        assert.equal(
+            maskedLog(`failed to fetch token: Post "${url}": ${refused}`),
+            `failed to fetch token: [secret]: ${refused}`,
+        );
+        for (const [before, cause] of [
+            [
+                `token_manager.go:121] "Couldn't update token" err="Post \\"${url}\\":`,
+                "net/http: TLS handshake timeout",
+            ],
+            [`Get "https://192.0.2.10:6443/api?timeout=10s":`, "dial tcp [2001:db8::1]:6443: i/o timeout"],
+            ["failed to fetch token:", "Unauthorized"],
+            ['failed to fetch token: serviceaccounts "flannel"', "is forbidden"],
+        ]) {
+            assert.ok(maskedLog(`${before} ${cause}`).endsWith(`[secret]: ${cause}`), cause);
+        }
+    });
+
+    it("keep nothing but such a cause after the name of a secret", () => {
+        const log = [
+            'token: Post "https://hunter2.example.com/hunter2": dial tcp hunter2:443: connection refused hunter2',
+            "password: Unauthorized hunter2",
+            "password=hunter2-EOF",
+        ];
+        assert.deepEqual(maskedLog(log.join("\n")).split("\n"), [
+            "token: [secret]: connection refused",
+            "password: [secret]",
+            "password=[secret]",
+        ]);
+    });
+
     it("have no control characters", () => assert.equal(maskedLog("a\u001b[2J\r\n"), "a?[2J\n"));
 
     it("of 200 workers fit into the size limit, and leave the masters more", () => {
