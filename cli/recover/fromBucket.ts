@@ -27,6 +27,9 @@ export interface FromBucketOptions extends CommandOptions {
     startWorkloads?: boolean;
 }
 
+const dangerOfAllLost =
+    "Unless an external etcd still runs, that resets the cluster's remaining hosts, and stops their pods (docs/emergencies.md#all-masters-are-lost).";
+
 /**
  * Builds a cluster again in an empty stack, on the hosts of the stack file, from an upload and its key. It writes the state, and runs
  * `pulumi up`, which also continues after an interruption.
@@ -40,7 +43,7 @@ export async function recoverFromBucket(options: FromBucketOptions): Promise<num
     const settings = stack.settings();
     if (!(clusterKey in settings)) {
         throw new Error(
-            `The stack file has no ${clusterKey}, so the hosts are not known. A program of your own needs a backup of its state, and --all-lost. Nothing was changed.`,
+            `The stack file has no ${clusterKey}, so the hosts are not known. A program of your own needs a backup of its state, and --all-lost. ${dangerOfAllLost} Nothing was changed.`,
         );
     }
     const hosts = hostsOfStack(settings);
@@ -62,7 +65,7 @@ export async function recoverFromBucket(options: FromBucketOptions): Promise<num
     const { cluster, snapshot, keys } = upload;
     if (!cluster) {
         throw new Error(
-            `The snapshot ${snapshot.name} lacks the cluster's CAs, because an earlier version has uploaded it. It needs the stack's state, and --all-lost. Nothing was changed.`,
+            `The snapshot ${snapshot.name} lacks the cluster's CAs, because an earlier version has uploaded it. It needs the stack's state, and --all-lost. ${dangerOfAllLost} Nothing was changed.`,
         );
     }
     const setsEncryption = configOfStack(settings).config.encryption !== undefined;
@@ -111,7 +114,7 @@ function requireEmpty(stack: Stack): void {
             [
                 `The state of the stack ${stack.name} is not empty. Nothing was changed.`,
                 "If an earlier 'recover --key' has written this state, continue with 'pulumi up'.",
-                "If this is the state of the lost cluster, use --all-lost instead of --key. Unless an external etcd still runs, that resets the cluster's remaining hosts, and stops their pods (docs/emergencies.md#all-masters-are-lost).",
+                `If this is the state of the lost cluster, use --all-lost instead of --key. ${dangerOfAllLost}`,
                 "Otherwise, use a new stack.",
             ].join("\n"),
         );

@@ -3,9 +3,12 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { generateX25519Identity } from "age-encryption";
+import { utils } from "ssh2";
+import { recoverFromBucket } from "../../../cli/recover/fromBucket";
 import { sharedAddresses, unfitSettings } from "../../../cli/recover/rebuildCheck";
 import { identitiesIn, openUpload } from "../../../cli/recover/upload";
 import { type Snapshot, storedSnapshots } from "../../../cli/snapshots";
+import type { Stack } from "../../../cli/stack/stack";
 import { uploadedCluster } from "../../../components/hostFiles/uploadedCluster";
 import { planCluster } from "../../../config/clusterPlan";
 import { smallCluster } from "../../support/configs/examples";
@@ -67,6 +70,31 @@ describe("an upload that this machine checks", () => {
     it("is damaged also if that shows before the download has ended", async () => {
         const object = Buffer.concat([recorded.object.subarray(0, 3000), Buffer.alloc(20_000_000)]);
         await assert.rejects(open({ ...recorded, object }), /is damaged/);
+    });
+
+    it("is not left to --all-lost without a word of the hosts that it resets", async () => {
+        const folder = mkdtempSync(join(tmpdir(), "key-"));
+        const key = join(folder, "key.txt");
+        writeFileSync(key, recorded.identity);
+        server.objects.clear();
+        server.objects.set(`prod/${recorded.name}.tar.gz.age`, recorded.object);
+        const s3 = { endpoint, bucket: "snapshots", accessKeyId: "a" };
+        const ofStackFile = {
+            "kubeadm-ha:cluster": JSON.stringify(smallCluster({ snapshots: { s3 } })),
+            "kubeadm-ha:s3SecretAccessKey": "s",
+            "kubeadm-ha:sshPrivateKey": utils.generateKeyPairSync("ecdsa", { bits: 256 }).private,
+        };
+        const refusalOf = (settings: object): Promise<unknown> => {
+            const state = () => JSON.stringify({ deployment: { secrets_providers: {} } });
+            const stack = { name: "prod", state, settings: () => settings } as unknown as Stack;
+            return recoverFromBucket({ stack, key, agreed: async () => false, say: () => {} });
+        };
+        try {
+            await assert.rejects(refusalOf({}), /program of your own .*--all-lost.* resets the cluster's remaining/);
+            await assert.rejects(refusalOf(ofStackFile), /lacks the cluster's CAs.*--all-lost.* resets the cluster's/);
+        } finally {
+            rmSync(folder, { recursive: true });
+        }
     });
 
     it("is not called damaged if the server refuses it", async () => {
