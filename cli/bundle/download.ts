@@ -81,15 +81,12 @@ function sizeOf(file: string): number {
     return statSync(file, { throwIfNoEntry: false })?.size ?? 0;
 }
 
-function adviceFor(error: NodeJS.ErrnoException, version: string): string {
+function adviceFor(error: Error, version: string): string {
     if (error instanceof Unreachable) {
         return "Check this machine's network, its proxy (https_proxy) and its CAs (CURL_CA_BUNDLE).";
     }
     if (error.message.includes(`/v${version}/`) && /error: 404/.test(error.message)) {
         return `Check that ${version} has been released: https://kubernetes.io/releases/.`;
-    }
-    if (error.code === "EACCES" && error.syscall?.startsWith("spawn")) {
-        return "kubeadm is asked for its images, so --output must be on a disk that allows running programs.";
     }
     return "Run this again when that is solved.";
 }

@@ -20,7 +20,8 @@ export async function run(written: string, options: BundleOptions): Promise<numb
     const wanted = wantedArchitectures(options.arch);
     const folder = resolve(options.output || join("bundles", version));
     refuseMissingTools();
-    createFolder(folder);
+    mkdirSync(folder, { recursive: true });
+    accessSync(folder, constants.W_OK);
 
     const sha256 = await withFolderLock(folder, () => complete(folder, version, wanted));
 
@@ -82,17 +83,6 @@ function refuseMissingTools(): void {
     if (missing.length > 0) {
         throw new Error(
             `This machine lacks tools that the downloads need: ${missing.join(", ")}. Install them, then run this again.`,
-        );
-    }
-}
-
-function createFolder(folder: string): void {
-    try {
-        mkdirSync(folder, { recursive: true });
-        accessSync(folder, constants.W_OK);
-    } catch (error) {
-        throw new Error(
-            `The bundle cannot be written to ${folder} (${(error as Error).message}). Name another folder with --output.`,
         );
     }
 }

@@ -39,9 +39,8 @@ export function ciSetUp(
             gitlab: isPipeline(job) ? ".gitlab-ci.yml" : `.gitlab/${nameOf(job)}.yml`,
         })[system];
 
-    const source = packageSource();
     const variables = variablesFor(backend);
-    const isFromGit = source.startsWith("git");
+    const isFromGit = packageSource().startsWith("git");
     const facts = { stack: backend.fullStackName(), folder: relative(root, "."), isFromGit, variables };
     const textFor = (job: Job): string =>
         workflowText(system, {
@@ -65,8 +64,6 @@ export function ciSetUp(
         `Also create the environment ${nameOf("nightly")}, ${protection[system].nightly}. Give it the same, and the ${system === "github" ? "secret" : "file variable"} SSH_PRIVATE_KEY, unless the stack has the secret sshPrivateKey. Its runner must reach the hosts over SSH (docs/team.md#a-nightly-check).`,
         backend.url.startsWith("file:") &&
             `Warning: the state is in a folder of this machine (${backend.url}). CI needs a backend that it can reach, such as S3 or Pulumi Cloud.`,
-        isOutside(source, root) &&
-            `Warning: kubeadm-ha is installed from ${source}, which CI does not have. Install an archive that you commit with the project (docs/start.md#install-the-package).`,
     ];
     return {
         files: new Map(missing.map((job) => [inRoot(pathOf(job)), textFor(job)])),
@@ -79,11 +76,6 @@ function packageSource(): string {
     const { resolved = "", link = false } =
         JSON.parse(textOf("package-lock.json") ?? "{}").packages?.["node_modules/kubeadm-ha"] ?? {};
     return link ? `file:${resolved}` : resolved;
-}
-
-function isOutside(source: string, repository: string): boolean {
-    const path = /^(?:git\+)?file:(.*)/.exec(source)?.[1];
-    return path !== undefined && (source.startsWith("git") || relative(repository, path).startsWith(".."));
 }
 
 function repositoryAbove(folder: string): string | undefined {

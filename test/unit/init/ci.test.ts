@@ -175,12 +175,8 @@ describe("init --ci", () => {
         assert.match(advice, /include: \[\{ local: .gitlab\/preview-prod.yml/);
     });
 
-    it("warns of a state or a package that only this machine has", () => {
+    it("warns of a state that only this machine has", () => {
         assert.match(setUp("github", "prod", { ...s3, url: "file://~" }).advice, /Warning: the state is in a folder/);
-        for (const source of ["git+file:///src/kubeadm-ha#0123", "file:../kubeadm-ha-0.3.0.tgz"]) {
-            installFrom(source);
-            assert.match(setUp("github").advice, /which CI does not have/);
-        }
     });
 
     it("leaves no folder if init fails", () => {
