@@ -1,14 +1,13 @@
-import { existsSync } from "node:fs";
 import type { Client } from "ssh2";
 import { knownAs } from "../../components/ssh/hostKeys";
 import { hostsAtOnce } from "../../components/ssh/loginLimits";
-import { fullPath, readText } from "../../config/files/readText";
 import { hostAndPortOf } from "../../config/schema/formats";
 import { byType, fingerprint, type HostKey, isUsable } from "../../config/schema/hostKey";
 import { findAuthorities, findHostKey, revokingLine } from "../../config/ssh/knownHosts";
 import { KnownHostsFile } from "../../config/ssh/knownHostsFile";
 import type { SshEndpoint } from "../../config/ssh/sshEndpoint";
 import { table } from "../table";
+import { textOf } from "./project";
 import { shownKey } from "./shownKey";
 import type { User } from "./user";
 
@@ -30,7 +29,7 @@ export class Trust {
         readonly file: string,
         private readonly user: User,
     ) {
-        this.present = textOf(file);
+        this.present = textOf(file) ?? "";
     }
 
     /** The file with the approved keys, and with this key for some other servers. */
@@ -65,7 +64,7 @@ export class Trust {
         ]);
         const files = [...names].map((name) => ({
             name,
-            file: new KnownHostsFile(textOf(name), distinct.map(knownAs)),
+            file: new KnownHostsFile(textOf(name) ?? "", distinct.map(knownAs)),
         }));
         const shown: Shown[] = [];
         const failures: string[] = [];
@@ -134,10 +133,6 @@ export class Trust {
         }
         return { ...same, endpoint, key };
     }
-}
-
-function textOf(file: string): string {
-    return existsSync(fullPath(file)) ? readText(file).text : "";
 }
 
 function nameInFile(endpoint: SshEndpoint): string {

@@ -1,5 +1,5 @@
 import { listFile } from "../../components/hostFiles/delivery";
-import { type Failure, failedAtInWords, seemsToRun } from "../../components/ssh/failure";
+import { type Failure, failedAtInWords } from "../../components/ssh/failure";
 import { commandLine } from "../../config/commandLine";
 import { bindPortOf, hostAndPortOf } from "../../config/schema/formats";
 import { nodeAddress } from "../../config/schema/nodeAddress";
@@ -7,7 +7,7 @@ import { type Outcome, runStep } from "../hostSteps";
 import { listSnapshots, storedSnapshots } from "../snapshots";
 import type { ClusterInState, HostInState } from "../stack/clusterInState";
 import { onlyCluster } from "../stack/stack";
-import { notLostInWords } from "./notLost";
+import { refuseTroubled } from "./notLost";
 import type { CommandOptions } from "./recover";
 import { type Restorable, restorableInWords } from "./restorable";
 import { withRestore } from "./restoreInState";
@@ -47,8 +47,12 @@ export async function forgetLostCluster({ agreed, say, stack, snapshot }: AllLos
     const answers = await runStep({ hosts, ...surveyStep, files: [listFile("survey-ports", portsOf(cluster))], say });
     const hasEtcd = refuseLiving(cluster, answers);
     const lost = hasEtcd ? masters : controlPlane;
-    refuseTroubled(lost, answers);
-    refuseReached(lost, answers);
+    const silent = lost.flatMap(({ name }): [string, Failure][] => {
+        const outcome = answers.get(name) as Outcome;
+        return "failed" in outcome ? [[name, outcome]] : [];
+    });
+    refuseTroubled(silent);
+    refuseReached(silent, answers);
     const stored = hasEtcd ? undefined : await snapshotsInBucket(cluster);
     const upload = hasEtcd ? undefined : await uploadToRestore(cluster, stored, snapshot, say);
     const answering = cluster.etcdHosts.filter(({ name }) => !hasEtcd && "stdout" in (answers.get(name) as Outcome));
@@ -156,16 +160,6 @@ function refuseLiving(cluster: ClusterInState, answers: Map<string, Outcome>): b
     return false;
 }
 
-function refuseTroubled(lost: HostInState[], answers: Map<string, Outcome>): void {
-    const troubled = lost.flatMap(({ name }): [string, Failure][] => {
-        const outcome = answers.get(name) as Outcome;
-        return "failed" in outcome && seemsToRun(outcome.failedAt) ? [[name, outcome]] : [];
-    });
-    if (troubled.length > 0) {
-        throw new Error([...notLostInWords(troubled), "Nothing was changed."].join("\n"));
-    }
-}
-
 /** Where the control plane listens, also without a quorum: "NAME HOST PORT" (hosts/steps/survey.sh). */
 function portsOf({ masters, etcdHosts, hasExternalEtcd, applied }: ClusterInState): string[] {
     const { masters: listed = [], etcd, kubeadm = {} } = applied?.config ?? {};
@@ -183,8 +177,7 @@ function portsOf({ masters, etcdHosts, hasExternalEtcd, applied }: ClusterInStat
 }
 
 /** A host that others reach is only unreachable from here. */
-function refuseReached(lost: HostInState[], answers: Map<string, Outcome>): void {
-    const silent = lost.map(({ name }) => name).filter((name) => "failed" in (answers.get(name) as Outcome));
+function refuseReached(silent: [name: string, failure: Failure][], answers: Map<string, Outcome>): void {
     const reached = new Map<string, string>();
     for (const [witness, outcome] of answers) {
         const lines = "stdout" in outcome ? outcome.stdout.matchAll(/^listens=(\S+) (\S+) (\d+)$/gm) : [];
@@ -192,7 +185,7 @@ function refuseReached(lost: HostInState[], answers: Map<string, Outcome>): void
             reached.set(name, `  ${witness} reaches ${name} at ${hostAndPortOf(host, Number(port))}`);
         }
     }
-    const signs = silent.flatMap((name) => reached.get(name) ?? []);
+    const signs = silent.flatMap(([name]) => reached.get(name) ?? []);
     if (signs.length > 0) {
         throw new Error(
             [

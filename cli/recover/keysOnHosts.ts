@@ -7,7 +7,7 @@ import { type EncryptionKey, keysInFile, withoutRepeats } from "../../components
 import { retiredKeysOnMasters, snapshotKeyOnMasters } from "../../components/hostFiles/restoreKeys";
 import { type RecoveredPki, type RecoveredValues, recoveredNames } from "../../components/pki/recovered";
 import type { ClusterPlan } from "../../config/clusterPlan";
-import { type FoundCluster, generationsOf } from "./ownershipCheck";
+import type { FoundCluster } from "./ownershipCheck";
 
 /** Reads files below /etc/kubernetes/pki on a host: contents by path. */
 export type ReadFiles = (host: string, paths: string[]) => Promise<Record<string, string>>;
@@ -47,7 +47,7 @@ export async function readKeys(
     const file = basename(encryptionFile);
     // In an interrupted phase of a rotation, the masters have different keys.
     for (const { name, answer } of masters) {
-        if (generationsOf(answer.key).some((one) => one > 0 && !(names.encryptionKey(one) in values))) {
+        if (answer.key.map(generationOf).some((one) => one > 0 && !(names.encryptionKey(one) in values))) {
             const { resources, providers } = encryptedIn((await read(name, [file]))[file]);
             for (const key of providers.flatMap(generatedKeys)) {
                 values[names.encryptionKey(generationOf(key.name))] = key.secret;

@@ -82,7 +82,7 @@ export function foundCluster(
         refuse(["No API server answers. Start the masters, so that etcd has its quorum."]);
     }
     const { audit, encrypted, key } = masters[0].answer;
-    const [generation] = generationsOf(key);
+    const [generation] = key.map(generationOf);
     const phase = generation === 0 ? { generation, rotate: "read" as const } : { generation };
     const kept: Protections = {
         ...(audit[0]?.endsWith("/kubeadm-ha-audit-policy.yaml") && { audit: "metadata" }),
@@ -104,11 +104,6 @@ export function foundCluster(
         ),
     ]);
     return { members, masters, api: api as Ownership, formerId: idOf(members), kept, unlisted: unlisted("worker") };
-}
-
-/** Generations of encryption keys, from their names: "key2-0a1b2c3d". Plain text is 0. */
-export function generationsOf(names: string[]): number[] {
-    return names.map(generationOf);
 }
 
 function idOf(members: Member[]): string | undefined {
@@ -174,7 +169,7 @@ function otherNetwork(plan: ClusterPlan, objects: KubernetesObject[], api: Owner
 /** In an interrupted phase of a rotation, only some masters have the configured keys. `pulumi up` continues it. */
 function otherEncryption(wanted: ClusterPlan["encryption"], masters: Member[]): string[] {
     const names = [...new Set(masters.flatMap(({ answer }) => answer.key))];
-    const generations = generationsOf(names);
+    const generations = names.map(generationOf);
     const twice = names.filter((_, at) => generations.filter((one) => one > 0 && one === generations[at]).length > 1);
     if (twice.length > 0) {
         return [`The masters have different encryption keys of the same generation: ${twice.join(", ")}.`];
@@ -182,7 +177,7 @@ function otherEncryption(wanted: ClusterPlan["encryption"], masters: Member[]): 
     const inWords = (order: number[], resources: string[]): string =>
         order.some(Boolean) ? `${order.map((one) => one || "plain text").join(", ")} for ${resources}` : "none";
     const configured = wanted ? inWords(keyOrder(wanted), wanted.resources) : "none";
-    const present = masters.map(({ answer }) => inWords([...new Set(generationsOf(answer.key))], answer.encrypted));
+    const present = masters.map(({ answer }) => inWords([...new Set(answer.key.map(generationOf))], answer.encrypted));
     return present.includes(configured)
         ? []
         : [

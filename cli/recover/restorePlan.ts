@@ -1,8 +1,7 @@
-import { type Failure, seemsToRun } from "../../components/ssh/failure";
 import { commandLine } from "../../config/commandLine";
 import { type ListedSnapshots, type Snapshot, snapshotsInWords } from "../snapshots";
 import type { ClusterInState, HostInState } from "../stack/clusterInState";
-import { notLostInWords } from "./notLost";
+import { refuseTroubled } from "./notLost";
 
 /** What each host does in a restore. */
 export interface RestorePlan {
@@ -33,7 +32,9 @@ export function planRestore(
     name: string,
     from?: string,
 ): RestorePlan {
-    refuseTroubled(listed);
+    refuseTroubled(
+        [...listed.failedAt].map(([host, failedAt]) => [host, { failed: listed.silent.get(host) as string, failedAt }]),
+    );
     const answering = (hosts: HostInState[]) => hosts.filter((host) => !listed.silent.has(host.name));
     const found = listed.snapshots.filter((one) => one.name === name);
     const able = answering(cluster.etcdHosts).filter((host) => !from || host.name === from);
@@ -62,15 +63,6 @@ export function planRestore(
     const unreachable = others.filter((host) => listed.silent.has(host.name)).map((host) => host.name);
     refuseOtherQuorum(cluster, unreachable);
     return { snapshot, member, master, others, unreachable };
-}
-
-function refuseTroubled({ silent, failedAt }: ListedSnapshots): void {
-    const troubled = [...failedAt]
-        .filter(([, at]) => seemsToRun(at))
-        .map(([name, at]): [string, Failure] => [name, { failed: silent.get(name) as string, failedAt: at }]);
-    if (troubled.length > 0) {
-        throw new Error([...notLostInWords(troubled), "Nothing was changed."].join("\n"));
-    }
 }
 
 /** Members that cannot be reset could continue as the old cluster. */
