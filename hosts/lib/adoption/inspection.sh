@@ -68,16 +68,14 @@ refuse_missing_key() {
   done
 }
 
-# Refuses expired certificates, because nothing of kubeadm works with them. Reports those that expire soon.
+# Refuses expired certificates, because nothing of kubeadm works with them.
 refuse_expired() {
-  local file expired=() soon=()
+  local file expired=()
   for file in "$master_pki"/*.crt "$master_pki"/etcd/*.crt; do
-    openssl x509 -in "$file" -noout -checkend 0 >/dev/null || { expired+=("$file") && continue; }
-    openssl x509 -in "$file" -noout -checkend $((30 * 24 * 3600)) >/dev/null || soon+=("$file")
+    openssl x509 -in "$file" -noout -checkend 0 >/dev/null || expired+=("$file")
   done
   [ "${#expired[@]}" = 0 ] || die "certificates have expired: ${expired[*]}" \
     "run 'kubeadm certs renew all' on this host, restart its static pods, then run 'pulumi up' again"
-  if [ "${#soon[@]}" != 0 ]; then say "certificates that expire within 30 days ('kubeadm certs renew all'): ${soon[*]}"; fi
 }
 
 refuse_other_version() {
