@@ -37,5 +37,6 @@ refuse_arguments() {
     say "warning: the new $component could not be run, so it is not known whether it accepts the present arguments"
     return 0
   fi
-  refuse_settings_of "$component" "$words"
+  die "Kubernetes $KUBERNETES_VERSION does not accept the present settings of $component: $words" \
+    "set kubernetesVersion to $(installed_version) again, remove the setting, and run 'pulumi up'; then change the version"
 }

@@ -53,7 +53,7 @@ refuse_lasting_alarm() {
 # Uses the initial cluster that the member was created with: etcd reads it only while it has no data.
 render_pod() {
   copy_present_files "$wanted_manifests"
-  member_configuration "$(argument_of initial-cluster-state)" "$(argument_of initial-cluster)"
+  member_configuration "$(argument "$static_pod" initial-cluster-state)" "$(argument "$static_pod" initial-cluster)"
   KUBEADM_INIT_DRYRUN_DIR=$wanted_manifests run kubeadm init phase etcd local --config /run/kubeadm-ha/etcd.yaml --dry-run \
     || die "kubeadm could not write etcd's static pod"
 }
@@ -71,8 +71,6 @@ follow_member_kubelet_settings() {
   wait_until 120 "this host's etcd answers for 10 s" steady 10 own_member_serves
   end_change kubelet
 }
-
-argument_of() { argument "$static_pod" "$1"; }
 
 refuse_unsupported_etcd() {
   local from to

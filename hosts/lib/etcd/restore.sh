@@ -76,7 +76,7 @@ stage_restore() {
   snapshot_size=$(stat --format %s "$snapshots/$1.db")
   refuse_full_disk "$data"
   cp "$snapshots/$1.db" "$copy"
-  name=$(flag_of_member name) peer=$(flag_of_member initial-advertise-peer-urls)
+  name=$(argument "$etcd_manifest" name) peer=$(argument "$etcd_manifest" initial-advertise-peer-urls)
   difference=$(($(described "$(<"$restoring/replaced")" revision) - $(described "$1" revision)))
   run in_member "$(snapshot_program)" snapshot restore "$copy" --data-dir "$restored" --bump-revision $((1000000000 + (difference > 0 ? difference : 0))) --mark-compacted \
     --name "$name" --initial-cluster "$name=$peer" --initial-advertise-peer-urls "$peer" --initial-cluster-token "restored-$(date +%s)" \
@@ -86,8 +86,6 @@ stage_restore() {
   write_out_files "$restored"
   put_marker "$restored/snapshot"
 }
-
-flag_of_member() { argument "$etcd_manifest" "$1"; }
 
 # put_restored_data NAME: after an interruption, the next attempt continues here. If etcd has started in between, with no
 # data, that replaces what it has written.

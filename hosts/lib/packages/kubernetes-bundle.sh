@@ -189,9 +189,6 @@ install_packages() {
 
 finish_installation() { [ -z "$programs_process" ] || wait "$programs_process" || die "the installed programs could not be written to the disk"; }
 
-# Refuses nothing, because the bundle's containerd is found first.
-refuse_unfit_containerd() { :; }
-
 # stage_packages FOLDER: puts the new programs next to the running ones, for the later upgrade of this host.
 stage_packages() {
   local folder=$1

@@ -148,12 +148,6 @@ refuse_unknown_kubelet_arguments() {
     "$(how_to_remove_argument "$unit" "$error"). If kubeletExtraArgs in the stack file has it, remove it there, too. Then run 'pulumi up' again"
 }
 
-# refuse_settings_of COMPONENT WORDS
-refuse_settings_of() {
-  die "Kubernetes $KUBERNETES_VERSION does not accept the present settings of $1: $2" \
-    "set kubernetesVersion to $(installed_version) again, remove the setting, and run 'pulumi up'; then change the version"
-}
-
 # Also reverses the upgrade that has begun, if the configuration has the previous version again.
 begin_upgrade() {
   local from former before
