@@ -3,7 +3,6 @@
 set -euo pipefail
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
-. "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/etcd/external-member.sh"
 . "$STEP_LIB/etcd/first-data.sh"
 . "$STEP_LIB/node/existing-cluster.sh"

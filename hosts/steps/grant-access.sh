@@ -9,7 +9,6 @@ set -euo pipefail
 . "$STEP_LIB/control-plane/user-bindings.sh"
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
-. "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/kubectl.sh"
 . /etc/kubeadm-ha/host.conf

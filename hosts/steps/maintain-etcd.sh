@@ -8,7 +8,6 @@ set -euo pipefail
 . "$STEP_LIB/core/disk.sh"
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
-. "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/etcd/etcd.sh"
 . "$STEP_LIB/etcd/external-member-settings.sh"
 . "$STEP_LIB/etcd/external-member.sh"

@@ -16,7 +16,6 @@ set -euo pipefail
 . "$STEP_LIB/etcd/temporary-etcd.sh"
 . "$STEP_LIB/node/interrupted.sh"
 . "$STEP_LIB/node/kubectl.sh"
-. "$STEP_LIB/node/manifests.sh"
 . "$STEP_LIB/node/own-containers.sh"
 
 readonly older=$1 accepted_losses=/run/kubeadm-ha/accepted-losses

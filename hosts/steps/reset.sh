@@ -3,7 +3,6 @@
 set -euo pipefail
 . "$STEP_LIB/certificates/renewal-timer.sh"
 . "$STEP_LIB/core/cluster-id.sh"
-. "$STEP_LIB/core/edits.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/etcd/snapshot-timer.sh"
 . "$STEP_LIB/node/identity.sh"

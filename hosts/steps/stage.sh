@@ -12,7 +12,6 @@ set -euo pipefail
 . "$STEP_LIB/control-plane/traffic.sh"
 . "$STEP_LIB/control-plane/upgrade.sh"
 . "$STEP_LIB/control-plane/way-back.sh"
-. "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/etcd/before-upgrade.sh"
 . "$STEP_LIB/node/identity.sh"
 . "$STEP_LIB/node/interrupted.sh"

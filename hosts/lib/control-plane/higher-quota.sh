@@ -6,7 +6,6 @@
 readonly lib_higher_quota=1
 . "$STEP_LIB/control-plane/single-pod.sh"
 . "$STEP_LIB/core/say.sh"
-. "$STEP_LIB/etcd/leadership.sh"
 . "$STEP_LIB/etcd/quota.sh"
 . "$STEP_LIB/node/manifests.sh"
 

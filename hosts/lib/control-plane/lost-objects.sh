@@ -5,7 +5,6 @@
 [[ -v lib_lost_objects ]] && return
 readonly lib_lost_objects=1
 . "$STEP_LIB/control-plane/temporary-api-server.sh"
-. "$STEP_LIB/core/say.sh"
 
 # The field managers of Kubernetes' own programs. Any other one counts as a user.
 readonly own_managers='^(kube-(apiserver|controller-manager|scheduler|proxy)|kubelet|kubeadm|clusterrole-aggregation-controller|api-priority-and-fairness-config-.*)$'

@@ -8,7 +8,6 @@ readonly lib_temporary_api_server=1
 . "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/etcd/temporary-etcd.sh"
 . "$STEP_LIB/node/manifests.sh"
-. "$STEP_LIB/node/own-containers.sh"
 
 temporary_api_url=https://127.0.0.1:6443
 # An API server writes while it starts, and these could refuse that.

@@ -25,7 +25,6 @@ readonly lib_upgrade=1
 . "$STEP_LIB/node/kubectl.sh"
 . "$STEP_LIB/node/kubelet.sh"
 . "$STEP_LIB/node/manifests.sh"
-. "$STEP_LIB/node/node.sh"
 . "$STEP_LIB/packages/node-upgrade.sh"
 
 upgrade_master() {

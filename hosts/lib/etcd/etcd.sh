@@ -4,7 +4,6 @@
 
 [[ -v lib_etcd ]] && return
 readonly lib_etcd=1
-. "$STEP_LIB/core/disk.sh"
 . "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/etcd/etcdctl.sh"

@@ -5,7 +5,6 @@
 readonly lib_forward_service=1
 . "$STEP_LIB/core/finding.sh"
 . "$STEP_LIB/core/say.sh"
-. "$STEP_LIB/core/wait.sh"
 . "$STEP_LIB/load-balancer/forward.sh"
 . "$STEP_LIB/load-balancer/service.sh"
 . "$STEP_LIB/node/host-check.sh"

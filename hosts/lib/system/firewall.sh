@@ -9,7 +9,6 @@
 [[ -v lib_firewall ]] && return
 readonly lib_firewall=1
 . "$STEP_LIB/core/finding.sh"
-. "$STEP_LIB/core/say.sh"
 . "$STEP_LIB/system/firewalld.sh"
 . "$STEP_LIB/system/ufw.sh"
 
