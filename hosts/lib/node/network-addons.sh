@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # What flannel, Calico and Cilium leave on a node, and run in the cluster. A host does not know which of them its cluster
-# has: the user may have installed it. config/networkAddons.ts has the same names, and their sources.
+# has: the user may have installed it. config/networkAddons.ts has the same workloads, and the sources of all names.
 
 [[ -v lib_network_addons ]] && return
 readonly lib_network_addons=1

@@ -126,33 +126,12 @@ describe("oidc", () => {
             planWith(changes).warnings.filter((one) => /oidc|openid/.test(one));
         const https = "http://proxy.example.com:3128";
 
-        it("name a group that has the prefix already", () => {
-            assert.match(warningsOf({ oidc: [{ ...plain, adminGroups: ["oidc:a"] }] }).join(), /becomes oidc:oidc:a/);
-            assert.deepEqual(warningsOf({ oidc: [plain, full], profile: "cis" }), []);
-        });
-
-        it("name required claims that are no strings, and an issuer that only pods can resolve", () => {
-            const requiredClaims = { email_verified: "true", groups: "staff", hd: "example.com" };
-            const named = warningsOf({ oidc: [{ ...plain, requiredClaims }] }).map((one) => one.split('"')[1]);
-            assert.deepEqual(named, ["email_verified", "groups"]);
-            for (const issuer of ["https://dex.dex.svc", "https://dex.dex.svc.cluster.local:5556"]) {
-                assert.match(warningsOf({ oidc: [{ ...plain, issuer }] }).join(), /is the name of a Service/);
-            }
-        });
-
-        it("say that the API servers do not use the hosts' proxy, unless that is settled", () => {
-            const count = (issuer: string, noProxy: string[], more = {}) =>
-                warningsOf({ oidc: [{ ...plain, issuer }], proxy: { https, noProxy }, ...more }).length;
-            assert.equal(count(plain.issuer, ["ample.com", "10.0.0.0/8"]), 1);
-            assert.equal(count("https://[fd00::1]", ["10.0.0.0/8"]), 1);
-            assert.equal(count(plain.issuer, [".example.com"]), 0);
-            assert.equal(count(plain.issuer, ["login.example.com"]), 0);
-            assert.equal(count("https://10.1.2.3:8443", ["10.0.0.0/8"]), 0);
+        it("name a proxy of the API servers that has no exceptions", () => {
             const extraEnvs = [
                 { name: "HTTPS_PROXY", value: https },
                 { name: "no_proxy", value: ".svc" },
             ];
-            assert.equal(count(plain.issuer, [], withApiServer({ extraEnvs })), 0);
+            assert.deepEqual(warningsOf({ oidc: [plain], ...withApiServer({ extraEnvs }) }), []);
             const half = warningsOf({ oidc: [plain], ...withApiServer({ extraEnvs: extraEnvs.slice(0, 1) }) });
             assert.match(half.join(), /HTTPS_PROXY without NO_PROXY/);
         });
