@@ -2,7 +2,7 @@ import { main, type Provider } from "@pulumi/pulumi/provider";
 import { resetOptions } from "@pulumi/pulumi/runtime/settings";
 import { version } from "../package.json";
 import { hostStep } from "./hostStep";
-import { cancelWaiting, unreachedSteps } from "./runOnHost";
+import { cancelWaiting } from "./runOnHost";
 import schema from "./schema.json";
 
 /**
@@ -14,7 +14,6 @@ const plugin: Provider = {
     schema: JSON.stringify(schema),
     ...hostStep,
     cancel: cancelWaiting,
-    invoke: unreachedSteps,
     construct: (...args) =>
         (require("./constructCluster") as typeof import("./constructCluster")).constructCluster(...args),
 };

@@ -1,20 +1,11 @@
 import { info, error as logError } from "@pulumi/pulumi/log";
 import { DependencyResource } from "@pulumi/pulumi/resource";
 import { revealed } from "../components/pulumi/markedSecrets";
-import { nameInUrn } from "../components/pulumi/nameInUrn";
 import { beginsExplanation } from "../components/ssh/failure";
 import { HostRunner } from "../components/ssh/hostRunner";
 import { CommandFailed, type Connection } from "../components/ssh/sshClient";
 
 const runner = new HostRunner();
-
-/** URNs of steps whose hosts have not answered the first attempt. */
-const unreached = new Set<string>();
-
-/** Names of the steps whose hosts are not reached yet, for the progress of many nodes (components/cluster/progress.ts). */
-export async function unreachedSteps(): Promise<{ outputs: { steps: string[] } }> {
-    return { outputs: { steps: [...unreached].map(nameInUrn).sort() } };
-}
 
 /** Gives up hosts that do not answer yet. Commands that run go on, and the engine waits for them. */
 export async function cancelWaiting(): Promise<void> {
@@ -52,10 +43,8 @@ export async function runOnHost(
             hasMessages ||= line.trim() !== "";
         },
         retries(words: string) {
-            unreached.add(urn);
             info(words, resource, 0, true);
         },
-        reached: () => unreached.delete(urn),
     };
     try {
         return await runner.run(to, revealed(command) as string, revealed(stdin) as string, listener);
@@ -70,7 +59,5 @@ export async function runOnHost(
             throw new Error(`${to.host}: the step has failed${words}`);
         }
         throw error;
-    } finally {
-        unreached.delete(urn);
     }
 }

@@ -6,7 +6,6 @@ import { readText } from "./readText";
 /** The fields that are read of a Pulumi.yaml. */
 export interface ProjectFields {
     name: string;
-    backend?: { url?: string };
     plugins?: { providers?: { name: string }[] };
     packages?: Record<string, unknown>;
 }
