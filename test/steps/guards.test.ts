@@ -2,7 +2,7 @@ import { strict as assert } from "node:assert";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { stacked, versions } from "../support/steps/configs";
-import { afterSteps, emptyHosts, oneMaster, onStacked } from "../support/steps/situations";
+import { afterSteps, emptyHosts, oneMaster, onStacked, preparedMaster } from "../support/steps/situations";
 import { stepsOf } from "../support/steps/steps";
 
 describe("prepare: what check would find", () => {
@@ -28,6 +28,27 @@ describe("prepare: what check would find", () => {
             .finally(() => writeFileSync(file, program));
         assert.match(stderr, /the bundle is for a(rm|md)64, and this host is a(md|rm)64/);
         assert.ok(!cluster.host("w1").has("usr/local/bin"));
+    });
+});
+
+describe("a bundle of another version of Kubernetes", () => {
+    const withOldBundle = stepsOf({ ...stacked(), kubernetesVersion: versions.new });
+    const refusal = /has Kubernetes 1\.36\.3, but kubernetesVersion is 1\.37\.2/;
+
+    for (const [title, given] of Object.entries({ "a new host": emptyHosts, "a prepared host": preparedMaster })) {
+        it(`is refused by ${title}`, async () => {
+            const cluster = await given();
+            assert.match((await cluster.attempt(...withOldBundle("m1", "prepare"))).stderr, refusal);
+            await cluster.run(...stepsOf(stacked({ version: versions.new }))("m1", "prepare"));
+        });
+    }
+
+    it("is refused before an upgrade changes a node, which can be taken back", async () => {
+        const cluster = await oneMaster();
+        await cluster.run(...withOldBundle("m1", "prepare"));
+        assert.match((await cluster.attempt(...withOldBundle("m1", "stage"))).stderr, refusal);
+        await cluster.run(...onStacked("m1", "prepare"));
+        assert.ok(!cluster.host("m1").has("usr/local/lib/kubeadm-ha-staged"));
     });
 });
 

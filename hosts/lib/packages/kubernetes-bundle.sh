@@ -158,7 +158,20 @@ UNIT
 
 packages_differ() {
   fetch_sums
-  [ "$(cat "$installed_stamp" 2>/dev/null)" != "$(bundle_digest)" ]
+  ! is_installed
+}
+
+is_installed() { [ "$(cat "$installed_stamp" 2>/dev/null)" = "$(bundle_digest)" ] && [ "$(version_in /usr/local/bin)" = "$KUBERNETES_VERSION" ]; }
+
+version_in() { "$1/kubelet" --version 2>>"$STEP_LOG" | sed 's/^Kubernetes v//'; }
+
+# refuse_other_bundle FOLDER: only the programs tell a bundle's version. After an interrupted upgrade, kubelet may have left the folder.
+refuse_other_bundle() {
+  local version
+  [ -e "$1/kubelet" ] || return 0
+  version=$(version_in "$1") || die "kubelet of the bundle $BUNDLE_URL does not run on this host"
+  [ "$version" = "$KUBERNETES_VERSION" ] || die "the bundle $BUNDLE_URL has Kubernetes $version, but kubernetesVersion is $KUBERNETES_VERSION" \
+    "correct kubernetesVersion, or set the packages that 'npx kubeadm-ha bundle $KUBERNETES_VERSION' prints"
 }
 
 # The bundle has no packages of the distribution.
@@ -175,9 +188,10 @@ programs_process=''
 install_packages() {
   fetch_sums
   begin_with_images
-  [ "$(cat "$installed_stamp" 2>/dev/null)" != "$(bundle_digest)" ] || return 0
+  ! is_installed || return 0
   say "installs Kubernetes $KUBERNETES_VERSION and containerd from the bundle"
   install_all bin /usr/local/bin
+  refuse_other_bundle /usr/local/bin
   install_all cni /opt/cni/bin
   restore_labels /usr/local/bin /opt/cni/bin
   link_own_tools
@@ -198,9 +212,12 @@ stage_packages() {
     say "gets Kubernetes $KUBERNETES_VERSION from the bundle"
     rm -rf "$folder"
     install_all bin "$folder/bin"
+    refuse_other_bundle "$folder/bin"
     install_all cni "$folder/cni"
     write_out_files "$folder"
     bundle_digest >"$folder/digest"
+  else
+    refuse_other_bundle "$folder/bin"
   fi
   import_images
 }

@@ -23,6 +23,7 @@ describe("a host and a bundle with several architectures", () => {
         for (const file of ["bin/kubeadm", "cni/bridge", "images/node.tar"]) {
             host.write(`bundle/${architecture}/${file}`, content);
         }
+        host.write(`bundle/${architecture}/bin/kubelet`, "#!/bin/sh\necho Kubernetes v1.37.2\n");
         await writeSha256Sums(join(folder, architecture));
         bundle = { BUNDLE_URL: `file://${folder}`, BUNDLE_SHA256: writeIndex(folder) };
     }
