@@ -2,7 +2,7 @@
  * The format of states and hosts. Each release has a higher one than those before it, which lack its guards and so must refuse both.
  * The files of this folder and of hosts/migrations have the number of the first format that does not need them.
  *
- *   1: 0.1.0 and 0.2.0, which save no number    2: 0.3.0 to 0.5.0    3: 0.6.0
+ *   1: 0.1.0 and 0.2.0, which save no number    2: 0.3.0 to 0.5.0    3: 0.6.0    4: 0.7.0
  */
 export const stateFormat = 4;
 
