@@ -1,11 +1,13 @@
 import { Command, Option } from "commander";
 import { ensure } from "../toolchain/ensure";
 import { runMain } from "../toolchain/runMain";
+import { provideExamples } from "./examples";
 import { Lab } from "./lab";
 import { type HostSystem, pieceOf } from "./labFolder";
 import { defaultHosts, labHostNames } from "./labHosts";
 import { requireLabMachine } from "./requirements";
 import { type DebianRelease, debianReleases } from "./rootfs";
+import { S3Server } from "./s3Server";
 import { statusTable } from "./statusTable";
 import { labVmImage } from "./vmImage";
 
@@ -77,6 +79,14 @@ command("cut <hosts...>", "unplug the network cable", (lab, hosts) =>
 command("heal <hosts...>", "plug it in again", (lab, hosts) =>
     onEach(hosts, (host) => lab.heal(host), "has its network again"),
 );
+command("examples", "provide the images and manifests of docs/serve-an-application.md", async (lab) => {
+    const files = await provideExamples(lab);
+    say(`The bundle file:///media/kubeadm-ha/examples has the images. The manifests and the chart are in ${files}.`);
+});
+command("bucket <host>", "serve an S3 bucket on a host that is in no cluster, until it stops", async (lab, [host]) => {
+    const { settings, secretAccessKey } = await S3Server.start(lab, host);
+    say(`The setting snapshots.s3: ${JSON.stringify(settings)}\nThe secret s3SecretAccessKey: ${secretAccessKey}`);
+});
 command("down", "remove everything, disks too", async (lab) => {
     await lab.down(say);
     say(`The lab "${lab.name}" is gone.`);

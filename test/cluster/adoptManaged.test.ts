@@ -1,10 +1,10 @@
 import { strict as assert } from "node:assert";
+import { S3Server } from "../../lab/s3Server";
 import { Writer } from "../support/clients/writer";
 import { addEncryptionAndAudit, handMadeFiles, handMadeKey } from "../support/editedManifests";
 import { initFrom } from "../support/lab/adoption";
 import { HandMadeCluster } from "../support/lab/handMade";
 import { cluster, describePart } from "../support/lab/parts";
-import { S3Server } from "../support/lab/s3Server";
 
 describePart(
     "a master with hand-made encryption becomes a managed cluster",

@@ -1,11 +1,13 @@
 import { strict as assert } from "node:assert";
 import { spawn } from "node:child_process";
-import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { certManagerImages } from "../../lab/exampleImages";
+import { useBuiltManifests } from "../../lab/examples";
+import { S3Server } from "../../lab/s3Server";
 import { writeImageArchive } from "../../toolchain/kubernetes/ociImage";
 import { pieceFolder } from "../../toolchain/locate";
-import { certManagerImages, withBuiltChart } from "../support/lab/builtAddons";
-import { S3Server } from "../support/lab/s3Server";
+import { withBuiltChart } from "../support/lab/builtAddons";
 import { eventually, masters, ServingCluster } from "../support/lab/servingCluster";
 import { atVersion, to } from "../support/lab/upgradeCluster";
 
@@ -34,7 +36,7 @@ describe("three machines that keep an application's data @long", function () {
         const [generate, apply] = cluster.commandsBelow(heading);
         const [copy, ...kustomize] = generate.split("\n");
         cluster.run(copy);
-        useBuiltManifests();
+        useBuiltManifests(cluster.file("database"));
         cluster.run(kustomize.join("\n"));
         cluster.neverPull("storage.yaml", "operator.yaml", "database/postgres.yaml", "database/notes.yaml");
         await writeImageArchive(cluster.file("cert-manager.tar"), await Promise.all(certManagerImages()));
@@ -109,16 +111,6 @@ describe("three machines that keep an application's data @long", function () {
         await eventually(() => assert.equal(cluster.run(`${curl} --write-out '%{http_code}'`), "\n503"));
         await cluster.isSettled();
     });
-
-    /** This machine may reach no download site. The piece has the same manifests. */
-    function useBuiltManifests(): void {
-        for (const file of ["storage", "operator"].map((name) => cluster.file(`database/${name}/kustomization.yaml`))) {
-            const text = readFileSync(file, "utf8");
-            const [url] = /https:\S+/.exec(text);
-            copyFileSync(join(pieceFolder("database"), basename(url)), join(dirname(file), basename(url)));
-            writeFileSync(file, text.replace(url, basename(url)));
-        }
-    }
 
     /** The program that starts the controllers has no endpoint for the liveness probe. */
     function builtCertManager(addon) {

@@ -2,11 +2,11 @@ import { strict as assert } from "node:assert";
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
+import { S3Server } from "../../lab/s3Server";
 import { installed } from "../support/engine/projects";
 import { TestStack } from "../support/engine/stack";
 import { deployment } from "../support/lab/deployment";
 import { cluster, describePart } from "../support/lab/parts";
-import { S3Server } from "../support/lab/s3Server";
 import { addVolume, store, storeCannotMount } from "../support/lab/store";
 
 describePart("a cluster from its bucket", { hosts: ["m1"] }, () => {

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { parse } from "yaml";
 import { waitFor } from "../../components/pulumi/waiting";
 import type { AddonConfig } from "../../config/schema/addon";
+import { S3Server } from "../../lab/s3Server";
 import { cloudControllerImage } from "../../toolchain/cloudController/cloudController";
 import { pieceFolder } from "../../toolchain/locate";
 import { veleroImages } from "../../toolchain/velero/velero";
@@ -12,7 +13,6 @@ import { addonFiles } from "../support/addonFiles";
 import { codeBelow } from "../support/docs";
 import { importImages, upWithImages } from "../support/lab/addonImages";
 import { cluster, describePart } from "../support/lab/parts";
-import { S3Server } from "../support/lab/s3Server";
 import { testImage } from "../support/lab/testImage";
 
 const page = "docs/addons.md";

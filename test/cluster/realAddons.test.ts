@@ -4,11 +4,12 @@ import { writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parse } from "yaml";
 import { waitFor } from "../../components/pulumi/waiting";
+import { certManagerImages } from "../../lab/exampleImages";
 import { writeImageArchive } from "../../toolchain/kubernetes/ociImage";
 import { kubectlPath } from "../../toolchain/locate";
 import { codeBelow } from "../support/docs";
 import { importImages } from "../support/lab/addonImages";
-import { certManagerImages, metricsServerImage, withBuiltChart } from "../support/lab/builtAddons";
+import { metricsServerImage, withBuiltChart } from "../support/lab/builtAddons";
 import { cluster, describePart } from "../support/lab/parts";
 import { freePort } from "../support/port";
 

@@ -1,7 +1,7 @@
 import { strict as assert } from "node:assert";
 import { setTimeout } from "node:timers/promises";
+import { S3Server } from "../../lab/s3Server";
 import { cluster, describePart } from "../support/lab/parts";
-import { S3Server } from "../support/lab/s3Server";
 
 describePart("snapshots in S3", { hosts: ["m1", "w1"] }, () => {
     let server: S3Server;

@@ -1,7 +1,7 @@
 import { strict as assert } from "node:assert";
+import { S3Server } from "../../lab/s3Server";
 import { members, withExternalEtcd } from "../support/lab/externalEtcd";
 import { cluster, describePart } from "../support/lab/parts";
-import { S3Server } from "../support/lab/s3Server";
 
 describePart("snapshots of an external etcd", withExternalEtcd(["m2", "w1"]), () => {
     let snapshot: string;

@@ -6,11 +6,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { parse, stringify } from "yaml";
 import { merge } from "../../../config/defaults/merge";
-import { hostArchitecture } from "../../../toolchain/kubernetes/architecture";
-import { composeImage, layerOf, writeImageArchive } from "../../../toolchain/kubernetes/ociImage";
-import { fileEntry } from "../../../toolchain/kubernetes/tar";
-import { kubectlPath, pieceFolder } from "../../../toolchain/locate";
-import { traefik } from "../../../toolchain/traefik";
+import { busyboxNames, traefikImage } from "../../../lab/exampleImages";
+import { writeImageArchive } from "../../../toolchain/kubernetes/ociImage";
+import { kubectlPath } from "../../../toolchain/locate";
 import { codeBelow } from "../docs";
 import { testImage } from "./testImage";
 import { atVersion, from } from "./upgradeCluster";
@@ -77,9 +75,8 @@ export class ServingCluster extends UserCluster {
 
     /** Imports the archives as soon as a node can take them, also during a run. The image of the tests has BusyBox, too. */
     async provideImages(...nodes: string[]): Promise<void> {
-        const busybox = "docker.io/library/busybox:1.37.0";
         const commands = [
-            `tag --force ${testImage} ${busybox} ${busybox}-musl`,
+            `tag --force ${testImage} ${busyboxNames.join(" ")}`,
             ...this.archives.map((archive) => `import --local - <${archive}`),
         ].map((words) => `ssh -F ${this.lab.sshConfig} -o BatchMode=yes $0 ctr --namespace k8s.io images ${words}`);
         const script = `until ${commands.join(" && ")}; do sleep 3; done`;
@@ -103,19 +100,6 @@ export class ServingCluster extends UserCluster {
         assert.equal(status, 0, `${script}\n${stdout}`);
         return stdout;
     }
-}
-
-/** conda-forge's build uses no library, but is position-independent, and so needs the loader that it names. */
-async function traefikImage() {
-    const program = join(pieceFolder("traefik"), "bin/traefik");
-    const [loader] = /\/lib\w*\/ld-linux[\w.-]+/.exec(readFileSync(program).toString("latin1", 0, 8192));
-    return composeImage({
-        name: `docker.io/library/traefik:v${traefik.version}`,
-        architecture: hostArchitecture(),
-        created: "2026-01-01T00:00:00Z",
-        config: { Entrypoint: ["/traefik"] },
-        layers: [await layerOf([fileEntry("traefik", program, 0o755), fileEntry(loader.slice(1), loader, 0o755)])],
-    });
 }
 
 export async function eventually(check: () => unknown, seconds = 240): Promise<void> {

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { ClusterConfig } from "../../../config/schema/cluster";
-import type { Lab } from "../../../lab/lab";
-import { ensure } from "../../../toolchain/ensure";
-import { pieceFolder } from "../../../toolchain/locate";
+import type { ClusterConfig } from "../config/schema/cluster";
+import { ensure } from "../toolchain/ensure";
+import { pieceFolder } from "../toolchain/locate";
+import type { Lab } from "./lab";
 
 /** An S3 server on a lab host. It checks the signatures of requests. */
 export class S3Server {
