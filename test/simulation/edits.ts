@@ -147,7 +147,7 @@ export interface Advice {
 /** The edits that errors name, as a user who reads the error would make them. */
 const advice: [RegExp, (...found: string[]) => Advice][] = [
     [
-        /(?:set kubernetesVersion to|has left this cluster with) (\d+\.\d+\.\d+)/,
+        /(?:(?<!refresh, )set kubernetesVersion to|has left this cluster with) (\d+\.\d+\.\d+)/,
         (version) => ({
             words: `sets kubernetesVersion to ${version}`,
             edit: (file) => ({ ...file, kubernetesVersion: version }),
