@@ -45,7 +45,7 @@ export function testHealthCheck(masters: string[], made: () => LabCluster): void
         assert.ok(last - first < 2000, `watches broke one after another: ${watchBreaks}`);
     });
 
-    it("routes around a rebooting master without failed requests", async () => {
+    it("routes around a rebooting master without failed requests @long", async () => {
         await cluster.underWrites(async () => {
             await cluster.lab.stop("m2");
             assert.deepEqual(await down(), ["m2"]);
@@ -54,7 +54,7 @@ export function testHealthCheck(masters: string[], made: () => LabCluster): void
         });
     });
 
-    it("loses at most one request per connection when a master loses power", async () => {
+    it("loses at most one request per connection when a master loses power @long", async () => {
         const writer = await Writer.start(cluster.kubeconfigFile());
         await sleep(1000);
         await cluster.lab.crash("m2");

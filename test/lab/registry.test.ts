@@ -14,7 +14,7 @@ import { TlsRegistry } from "../support/packages/tlsRegistry";
 const certs = "/etc/containerd/certs.d";
 const unknownCa = /x509: certificate signed by unknown authority/;
 
-describe("a registry with its own CA, on a host that is prepared for kubeadm", function () {
+describe("a registry with its own CA, on a host that is prepared for kubeadm @long", function () {
     this.timeout(600_000);
 
     const lab = Lab.open("registry");

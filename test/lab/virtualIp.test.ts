@@ -5,7 +5,7 @@ import { hostKey, pairCluster } from "../support/configs/examples";
 import { type Registered, register } from "../support/engine/register";
 
 /** The keepalived of Debian 12, which the clusters have, ends halfway through the test of its configuration. */
-describe("a virtual IP address on Debian 13", function () {
+describe("a virtual IP address on Debian 13 @long", function () {
     this.timeout(180_000);
     this.bail(true);
 

@@ -174,7 +174,7 @@ describe("kubeadm-ha bundle, from simulated official sites", function () {
         assert.match(words, /stick has no hard links.*another disk/);
     });
 
-    it("gives the same result from the installed npm package, and shows its progress", () => {
+    it("gives the same result from the installed npm package, and shows its progress @long", () => {
         const npm = (cwd: string, ...args: string[]) =>
             execFileSync("npm", [...args, "--silent"], { cwd, encoding: "utf8" }).trim();
         const archive = npm(projectFolder, "pack", "--ignore-scripts=false", "--pack-destination", folder);

@@ -4,10 +4,9 @@ import { join } from "node:path";
 import { judgePlan } from "../../cli/checkPlan/judgement";
 import type { ClusterConfig } from "../../config/schema/cluster";
 import { StandInCluster } from "../support/engine/standInCluster";
-import { longIf } from "../support/long";
 
 for (const runner of ["command", "plugin"] as const) {
-    describe(`check-plan's description of the engine's plans, with the runner ${runner}${longIf(runner === "plugin")}`, function () {
+    describe(`check-plan's description of the engine's plans, with the runner ${runner} @long`, function () {
         this.timeout(600_000);
 
         let cluster: StandInCluster;

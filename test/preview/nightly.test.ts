@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { parse } from "yaml";
 import { StandInCluster } from "../support/engine/standInCluster";
 
-describe("the nightly job of init --ci, on a runner without the stack file's key", function () {
+describe("the nightly job of init --ci, on a runner without the stack file's key @long", function () {
     this.timeout(600_000);
 
     /** Source: hosts/steps/test-restore.sh */

@@ -1,7 +1,7 @@
 import { strict as assert } from "node:assert";
 import { StandInCluster } from "../support/engine/standInCluster";
 
-describe("commands for the user's own program with two clusters", function () {
+describe("commands for the user's own program with two clusters @long", function () {
     this.timeout(300_000);
     this.bail(true);
 

@@ -3,10 +3,9 @@ import { partsOf } from "../../cli/checkPlan/part";
 import { readPlan } from "../../cli/checkPlan/plan";
 import { planInWords } from "../../cli/checkPlan/planInWords";
 import { StandInCluster } from "../support/engine/standInCluster";
-import { longIf } from "../support/long";
 
 for (const runner of ["command", "plugin"] as const) {
-    describe(`paused workers (runner: ${runner})${longIf(runner === "plugin")}`, function () {
+    describe(`paused workers (runner: ${runner}) @long`, function () {
         this.timeout(300_000);
         this.bail(true);
 

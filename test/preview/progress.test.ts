@@ -2,7 +2,7 @@ import { strict as assert } from "node:assert";
 import { StandInCluster } from "../support/engine/standInCluster";
 import { upInTerminal } from "../support/engine/terminal";
 
-describe("`pulumi up` in a terminal of 120 x 40", function () {
+describe("`pulumi up` in a terminal of 120 x 40 @long", function () {
     this.timeout(300_000);
 
     let cluster: StandInCluster;
