@@ -31,10 +31,7 @@ if ! should_have_member; then
 fi
 container=$(etcd_container) || refuse_silent_runtime
 [ -n "$container" ] || die "its etcd member does not run, so it takes no snapshot" "$(repair_this_host etcd)"
-if [ -n "$order" ]; then
-  make_snapshot_folder
-  : >"$snapshot_due"
-fi
+[ -z "$order" ] || make_snapshot_due
 keep_regular_snapshot
 if is_uploader; then
   . "$store_settings"

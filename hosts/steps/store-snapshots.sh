@@ -2,8 +2,10 @@
 set -euo pipefail
 . "$STEP_LIB/core/receive.sh"
 . "$STEP_LIB/core/say.sh"
+. "$STEP_LIB/etcd/restorable.sh"
 . "$STEP_LIB/etcd/s3.sh"
 . "$STEP_LIB/etcd/snapshot-store.sh"
+. "$STEP_LIB/etcd/snapshots.sh"
 . /etc/kubeadm-ha/host.conf
 
 # seal SETTING FILE: each upload gets the keys of its data, and the cluster's CAs. They are encrypted like an upload, so the disk of an
@@ -27,5 +29,8 @@ mkdir -p /run/kubeadm-ha
 echo "$NODE_NAME" >/run/kubeadm-ha/store-check
 store_object "a test object" "check-$NODE_NAME" /run/kubeadm-ha/store-check
 s3 "a test object cannot be deleted" DELETE "$(object_path "check-$NODE_NAME")"
+# The end of the run then uploads the first one. The timer could take hours.
+stored=$(stored_snapshots)
+[ -n "$stored" ] || make_snapshot_due
 mv -f "$store_settings.new" "$store_settings"
 say "can store snapshots in the bucket $S3_BUCKET"

@@ -13,6 +13,7 @@ describePart("a cluster from its bucket", { hosts: ["m1"] }, () => {
     let server: S3Server;
     let snapshot: string;
     let uid: string;
+    let firstUploads: string;
     const file = (name: string) => join(cluster.stack.folder, name);
     const word = "--output=jsonpath={.data.word}";
 
@@ -38,12 +39,15 @@ describePart("a cluster from its bucket", { hosts: ["m1"] }, () => {
                 ],
             },
         );
+        firstUploads = await server.inBucket("find . -name '*.tar.gz.age' | wc -l");
         cluster.kubectl("rollout", "status", "statefulset/store", "--timeout=120s");
         cluster.kubectl("create", "secret", "generic", "kept", "--from-literal=word=unmistakable");
         snapshot = cluster.stack.takeSnapshot();
         writeFileSync(file("key.txt"), cluster.stack.command("snapshot", "--key").stdout);
         uid = cluster.uid();
     });
+
+    it("has its first upload after the run that names the bucket", () => assert.equal(firstUploads, "1"));
 
     it("is rehearsed on spare machines, without workloads, and without a trace at the original", async () => {
         await cluster.lab.up(["m2", "m3"]);

@@ -6,8 +6,13 @@ readonly lib_restorable=1
 . "$STEP_LIB/core/version.sh"
 . "$STEP_LIB/etcd/snapshots.sh"
 
-# Exists from the beginning of the snapshot that ends a run until that is complete, with its upload.
+# Exists from when the bucket is found empty, or the snapshot that ends a run begins, until a snapshot is complete, with its upload.
 readonly snapshot_due=$snapshots/due
+
+make_snapshot_due() {
+  make_snapshot_folder
+  : >"$snapshot_due"
+}
 
 # obstacle_to_restore PATH: without ".db". Prints why the cluster cannot be restored from this snapshot, if it cannot.
 obstacle_to_restore() {

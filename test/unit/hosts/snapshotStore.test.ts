@@ -52,6 +52,16 @@ describe("snapshot store", () => {
             assert.deepEqual(bucket.keys, []);
         });
 
+        it("makes a snapshot due only if the bucket has none", async () => {
+            const due = "var/lib/kubeadm-ha/snapshots/due";
+            bucket.objects.set("k8s2026-12-20T13-23-50Z.tar.gz.age", Buffer.from("a snapshot"));
+            assert.equal((await host.step("store-snapshots")).status, 0);
+            assert.ok(!host.has(due));
+            host.configure({ S3_PREFIX: "other/" });
+            assert.equal((await host.step("store-snapshots")).status, 0);
+            assert.ok(host.has(due));
+        });
+
         it("passes with a prefix that must be encoded", async () => {
             host.configure({ S3_PREFIX: "env=prod/a:b+ü%20[1]?#/" });
             assert.match((await host.step("store-snapshots")).stderr, /can store snapshots/);
