@@ -7,17 +7,19 @@ export interface KubeconfigParts {
     ca: { certificate: string } | { file: string };
     /** Name of the user entry. */
     user: string;
+    /** The default for commands. */
+    namespace?: string;
     /** Client certificate and its private key: PEM, or the path of a file on the host that contains both. */
     client: { certificate: string; privateKey: string } | { file: string };
 }
 
 /** A kubeconfig with one user, who authenticates with a client certificate. It is JSON, which is also valid YAML. */
-export function renderKubeconfig({ endpoint, ca, user, client }: KubeconfigParts): string {
+export function renderKubeconfig({ endpoint, ca, user, namespace, client }: KubeconfigParts): string {
     const credentials =
         "file" in client
             ? { "client-certificate": client.file, "client-key": client.file }
             : { "client-certificate-data": base64(client.certificate), "client-key-data": base64(client.privateKey) };
-    return kubeconfigWith(endpoint, ca, [{ name: user, user: credentials }]);
+    return kubeconfigWith(endpoint, ca, [{ name: user, user: credentials }], namespace);
 }
 
 /** A kubeconfig with a context for each user. The first is the current one. */
@@ -25,6 +27,7 @@ export function kubeconfigWith(
     endpoint: string,
     ca: KubeconfigParts["ca"],
     users: { name: string; user: object }[],
+    namespace?: string,
 ): string {
     const kubeconfig = {
         apiVersion: "v1",
@@ -43,7 +46,7 @@ export function kubeconfigWith(
         users,
         contexts: users.map(({ name }) => ({
             name: `${name}@kubernetes`,
-            context: { cluster: "kubernetes", user: name },
+            context: { cluster: "kubernetes", user: name, namespace },
         })),
         "current-context": `${users[0].name}@kubernetes`,
     };

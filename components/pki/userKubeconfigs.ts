@@ -17,9 +17,15 @@ export function userKubeconfigs(
     { endpoint, clientAccess }: ClusterPlan,
 ): UserKubeconfig[] {
     const issuer = new IdentityIssuer(ca);
-    return logins.map(({ name, group, end }) => {
+    return logins.map(({ name, group, end, namespaces }) => {
         const client = issuer.issue({ commonName: name, organization: group, ...(end && { notAfter: new Date(end) }) });
-        const text = renderKubeconfig({ endpoint, ca: { certificate: ca.trusted }, user: name, client });
+        const text = renderKubeconfig({
+            endpoint,
+            ca: { certificate: ca.trusted },
+            user: name,
+            namespace: namespaces?.[0],
+            client,
+        });
         return { name, ...(end && { end }), text: withClientAccess(text, clientAccess) };
     });
 }

@@ -67,6 +67,13 @@ describe("users", () => {
         assert.deepEqual(inputs(typo), inputs(before));
     });
 
+    it("start in their first namespace, because they may have no rights in the default one", async () => {
+        const { resources } = await afterRuns([deploy, onCall]);
+        const { input } = revealed(resources.find(({ name }) => name === "prod-user-kubeconfigs").inputs);
+        const namespaces = input.map(({ text }) => JSON.parse(text).contexts[0].context.namespace);
+        assert.deepEqual(namespaces, [deploy.namespaces[0], undefined]);
+    });
+
     it("lose their saved kubeconfig before any step can fail", async () => {
         const { resources } = await afterRuns([deploy], []);
         const { inputs, dependencies } = resources.find(({ name }) => name === "prod-user-kubeconfigs");
