@@ -9,14 +9,12 @@ import { kubectlPath, pieceFolder } from "../toolchain/locate";
 import { projectFolder } from "../toolchain/projectState";
 import { busyboxNames, certManagerImages, traefikImage } from "./exampleImages";
 import type { Lab } from "./lab";
-import { runScript } from "./labFolder";
 
 /**
  * Provides what docs/serve-an-application.md takes from the internet: its images in the bundle /media/kubeadm-ha/examples, and
  * the generated manifests and the chart in a folder, which it returns.
  */
 export async function provideExamples(lab: Lab): Promise<string> {
-    const { name, subnet } = lab;
     await ensure("bundle", "traefik", "addons", "database");
     const folder = join(lab.folder, "examples");
     const [bundle, files, scratch] = ["bundle", "files", "scratch"].map((part) => join(folder, part));
@@ -30,7 +28,7 @@ export async function provideExamples(lab: Lab): Promise<string> {
         writeFileSync(join(files, `${part}.yaml`), manifest);
     }
     rmSync(scratch, { recursive: true });
-    await runScript("shelve.sh", ["examples", bundle], lab.folder, { name, subnet });
+    await lab.shelve("examples", bundle);
     return files;
 }
 

@@ -120,7 +120,7 @@ export class Lab {
             raiseKernelLimits();
             await runScript("raise.sh", [], this.folder, record);
             for (const { version, folder } of finishedBundles()) {
-                await runScript("shelve.sh", [version, folder], this.folder, record);
+                await this.shelve(version, folder);
             }
             for (const host of hosts) {
                 makeDisk(this.folder, record, host, system);
@@ -128,6 +128,11 @@ export class Lab {
             writeSshConfig(this.folder, record.subnet);
             await Promise.all(hosts.map((host) => this.boot(host, say)));
         });
+    }
+
+    /** Shows a folder of this machine on all hosts, read-only, as /media/kubeadm-ha/NAME. */
+    async shelve(name: string, folder: string): Promise<void> {
+        await runScript("shelve.sh", [name, folder], this.folder, this.record());
     }
 
     /** Removes everything: processes, network, mounts, control groups, disks and keys. */

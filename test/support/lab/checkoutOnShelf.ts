@@ -2,7 +2,6 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Lab } from "../../../lab/lab";
-import { runScript } from "../../../lab/labFolder";
 import { pieceFolder } from "../../../toolchain/locate";
 import { projectFolder } from "../../../toolchain/projectState";
 
@@ -18,7 +17,7 @@ export async function shelveCheckout(lab: Lab): Promise<void> {
     execFileSync("cp", ["--archive", ...parts, copy], { cwd: projectFolder });
     execFileSync("cp", [process.execPath, join(copy, "node")]);
     execFileSync("cp", ["--archive", pieceFolder("lab-rootfs"), pieces]);
-    await runScript("shelve.sh", ["checkout", copy], lab.folder, { name: lab.name, subnet: lab.subnet });
+    await lab.shelve("checkout", copy);
 }
 
 /** Returns the shell command for a host that does what `npm run lab -- WORDS` does. The shelf is read-only. */

@@ -5,7 +5,6 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { buffer, json } from "node:stream/consumers";
 import type { Lab } from "../../../lab/lab";
-import { runScript } from "../../../lab/labFolder";
 import { readImageArchive } from "../../../toolchain/kubernetes/derived/imageArchive";
 import { composeImage, type Image, layerFrom, writeImageArchive } from "../../../toolchain/kubernetes/ociImage";
 import { writeSha256Sums } from "../../../toolchain/kubernetes/sha256Sums";
@@ -34,7 +33,7 @@ export async function shelveRenumberedBundle(lab: Lab, version: string): Promise
     rmSync(scratch, { recursive: true });
     rmSync(join(folder, "SHA256SUMS"));
     await writeSha256Sums(folder);
-    await runScript("shelve.sh", [version, folder], lab.folder, { name: lab.name, subnet: lab.subnet });
+    await lab.shelve(version, folder);
 }
 
 /** The last layer has the program, and is not compressed. */
