@@ -4,7 +4,7 @@ import { readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
 import { waitFor } from "../../components/pulumi/waiting";
-import type { AddonConfig } from "../../config/schema/addon";
+import type { AddonConfig } from "../../config/schema/addons";
 import { S3Server } from "../../lab/s3Server";
 import { cloudControllerImage } from "../../toolchain/cloudController/cloudController";
 import { pieceFolder } from "../../toolchain/locate";
