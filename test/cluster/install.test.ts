@@ -103,7 +103,7 @@ describe("the README's way @long", function () {
             iptables -A INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT && iptables -P INPUT DROP
             ip address change ${address("w2")}/24 dev eth0 valid_lft 86400 preferred_lft 86400`;
         await cluster.lab.ssh("w2", "bash -e", { stdin });
-        const checked = project.run("npx kubeadm-ha check w2 || [ $? = 2 ]");
+        const checked = project.run("npx kubeadm-ha check w2 || [ $? = 1 ]");
         const said = project.run("pulumi up --yes --skip-preview");
         for (const finding of ["99-other.conflist", "no rule accepts the pod network", "leased by DHCP"]) {
             assert.ok(checked.includes(finding), checked);
