@@ -15,7 +15,7 @@ describePart("snapshots of an external etcd", withExternalEtcd(["m2", "w1"]), ()
 
     it("restore lost objects, and the other members, masters and workers join again", async () => {
         cluster.kubectl("create", "configmap", "kept", "--from-literal=written=before");
-        snapshot = cluster.stack.takeSnapshot();
+        snapshot = uploadSnapshot();
         await cluster.add("m1", "w2");
         cluster.up();
         cluster.kubectl("create", "configmap", "later");
@@ -54,6 +54,14 @@ describePart("snapshots of an external etcd", withExternalEtcd(["m2", "w1"]), ()
         assertRestored();
         await cluster.isSettled();
     });
+
+    /** Each member names its snapshot after the second in which it begins, and only the leader uploads its own. */
+    function uploadSnapshot(): string {
+        const { status, stdout, stderr } = cluster.stack.command("snapshot");
+        const name = /^(\S+) +\(S3\)/m.exec(stdout)?.[1];
+        assert.ok(status === 0 && name, stdout + stderr);
+        return name;
+    }
 
     function assertRestored(): void {
         const names = cluster.kubectl("get", "configmaps", "--output=name").split("\n");
