@@ -12,6 +12,7 @@ set -euo pipefail
 . "$STEP_LIB/etcd/external-member-settings.sh"
 . "$STEP_LIB/etcd/external-member.sh"
 . "$STEP_LIB/etcd/quota.sh"
+. "$STEP_LIB/etcd/restorable.sh"
 . "$STEP_LIB/etcd/snapshots.sh"
 . "$STEP_LIB/node/containerd.sh"
 . "$STEP_LIB/node/identity.sh"
@@ -55,7 +56,10 @@ if is_member; then
   unblock_clients # a killed `defragment` has kept clients away
   refuse_lasting_alarm
   accepted_alarm=NOSPACE
-  cmp -s "$etcd_ca" "$started_with" || restart_member
+  if ! cmp -s "$etcd_ca" "$started_with"; then
+    make_snapshot_due # a new member has no snapshot that would show the need, but the bucket may have one
+    restart_member
+  fi
   if [ ! -e "$expired_marker" ]; then wait_for_member 60 "etcd answers with its new certificates"; fi
   follow_member_packages
   configure_containerd

@@ -108,3 +108,17 @@ describe("join-etcd: the first member", function () {
         assert.match(await cluster.run(...onExternal("e1", "join-etcd")), /^e1: is a member of etcd$/m);
     });
 });
+
+describe("maintain-etcd: a member without a snapshot", function () {
+    this.timeout(300_000);
+
+    it("has the run end with one if it gets other CAs, and only then", async () => {
+        const cluster = await oneMember();
+        const isDue = () => cluster.host("e1").has("var/lib/kubeadm-ha/snapshots/due");
+        await cluster.run(...onExternal("e1", "maintain-etcd"));
+        assert.ok(!isDue());
+        cluster.shell("e1", "echo >>/etc/kubernetes/pki/etcd/ca.crt");
+        await cluster.run(...onExternal("e1", "maintain-etcd"));
+        assert.ok(isDue());
+    });
+});

@@ -6,7 +6,8 @@ readonly lib_restorable=1
 . "$STEP_LIB/core/version.sh"
 . "$STEP_LIB/etcd/snapshots.sh"
 
-# Exists from when the bucket is found empty, or the snapshot that ends a run begins, until a snapshot is complete, with its upload.
+# Exists from when the bucket is found empty, an external member gets other CAs, or the snapshot that ends a run begins, until a
+# snapshot is complete, with its upload.
 readonly snapshot_due=$snapshots/due
 
 make_snapshot_due() {
