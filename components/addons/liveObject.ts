@@ -23,9 +23,7 @@ export async function readObjects(objects: KubernetesObject[], master: AnyMaster
     if (objects.length === 0) {
         return [];
     }
-    const printed = await master.kubectl("get --output json --ignore-not-found --filename -", identitiesOf(objects));
-    // A login shell may print a greeting.
-    const [json] = /^\{$.*^\}$/ms.exec(printed) ?? [];
+    const json = await master.kubectl("get --output json --ignore-not-found --filename -", identitiesOf(objects));
     const answer = json ? JSON.parse(json) : { kind: "List", items: [] };
     return answer.kind === "List" ? answer.items : [answer];
 }

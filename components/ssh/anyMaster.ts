@@ -44,20 +44,22 @@ export class AnyMaster {
         return this.shell(`kubectl --request-timeout=30s ${args}`, stdin);
     }
 
-    /** Runs a short script in which kubectl is an administrator. @param script one line, without single quotes */
-    shell(script: string, stdin: string): Promise<string> {
+    /** Returns the stdout of a short script in which kubectl is an administrator. @param script one line, without single quotes */
+    async shell(script: string, stdin: string): Promise<string> {
         // sudo's PATH may lack the folder of a bundle's programs. As in a step, kubectl is the one beside kubelet, and the
         // login's proxy and preferences do not apply.
         const path = 'PATH="/usr/local/bin:$PATH"; k=$(command -v kubelet) && PATH="$(dirname "$k"):$PATH"';
         const environment = `${path}; export PATH KUBECONFIG=/etc/kubernetes/admin.conf KUBERC=off NO_PROXY="*"`;
-        const command = { command: `sh -c '${environment}; head -c 0 $KUBECONFIG || exit; ${script}'`, stdin };
-        return this.queries.run(() => this.run(command, loginSeconds + 60));
+        // A login shell may print a greeting first. The record separator ends that, and no message shows it.
+        const command = `sh -c 'printf "\\036"; ${environment}; head -c 0 $KUBECONFIG || exit; ${script}'`;
+        const stdout = await this.queries.run(() => this.run({ command, stdin }, loginSeconds + 60));
+        return stdout.slice(stdout.indexOf("\x1e") + 1);
     }
 
     /** Returns these fields of each object; a missing one is empty. @param what arguments of `kubectl get` that give a list */
     async list<Name extends string>(what: string, fields: Fields<Name>): Promise<Record<Name, string>[]> {
         const columns = Object.values(fields).map((path) => `{"\\t"}{${path}}`);
-        // Tells an object from the greeting of a login shell, and from a further line in a field, which any author of a pod can write.
+        // Tells an object from a further line in a field, which any author of a pod can write.
         const word = randomUUID();
         const template = `{range .items[*]}${word}${columns.join("")}{"\\n"}{end}`;
         const lines = (await this.kubectl(`get ${what} --output "jsonpath=$(cat)"`, template)).split("\n");

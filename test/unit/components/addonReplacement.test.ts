@@ -30,7 +30,7 @@ function masterWith(...objects: object[]): AnyMaster & { commands: string[] } {
     const commands: string[] = [];
     const kubectl = async (args: string): Promise<string> => {
         const object = objects[commands.push(args) - 1];
-        return `Welcome!\n${object ? JSON.stringify({ kind: "List", items: [object] }, null, 4) : ""}\n`;
+        return object ? JSON.stringify({ kind: "List", items: [object] }, null, 4) : "";
     };
     return { kubectl, commands } as unknown as AnyMaster & { commands: string[] };
 }
