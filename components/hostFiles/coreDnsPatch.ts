@@ -8,15 +8,19 @@ import type { DeliveredFile } from "./delivery";
  * patches the Deployment. The next `kubeadm upgrade` replaces the Deployment; its pods then find several nodes.
  */
 export function coreDnsPatch(plan: ClusterPlan): DeliveredFile[] {
-    const nodes = [...plan.masters, ...plan.workers.filter(({ taints }) => !taints?.length)];
-    if (nodes.length < 2 || patchesCoreDns(plan)) {
+    if (hasOneNodeForDns(plan) || patchesCoreDns(plan)) {
         return [];
     }
     const apart = { labelSelector: { matchLabels: { "k8s-app": "kube-dns" } }, topologyKey: "kubernetes.io/hostname" };
     return [{ path: "/var/lib/kubeadm-ha/coredns-patch.json", mode: "0644", content: withAntiAffinity([apart]) }];
 }
 
-/** Whether the user does. */
+/** CoreDNS tolerates the taint of masters, but not those of workers. */
+export function hasOneNodeForDns({ masters, workers }: ClusterPlan): boolean {
+    return masters.length + workers.filter(({ taints }) => !taints?.length).length < 2;
+}
+
+/** Whether the user patches it. */
 export function patchesCoreDns({ masters, kubeadm }: ClusterPlan): boolean {
     const patches = [kubeadm, ...masters.map((master) => master.kubeadm)].flatMap((one) => Object.keys(one.patches));
     return patches.some((name) => targetOf(name) === "corednsdeployment");

@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { patchesCoreDns, withAntiAffinity } from "../../hostFiles/coreDnsPatch";
+import { hasOneNodeForDns, patchesCoreDns, withAntiAffinity } from "../../hostFiles/coreDnsPatch";
 import { drainSettings } from "../../hostFiles/drainSettings";
 import { requireEngine } from "../../pulumi/programWork";
 import { type Removal, separateBatches } from "../../workloads/drainRules";
@@ -59,8 +59,8 @@ export async function drainLeavingNodes(run: Run): Promise<void> {
 }
 
 /** The replicas of CoreDNS must run on different nodes (components/hostFiles/coreDnsPatch.ts), so one could not leave the last but one. */
-async function allowDnsOnOneNode({ plan, anyMaster }: Run): Promise<void> {
-    if (plan.masters.length + plan.workers.length === 1 && !patchesCoreDns(plan)) {
+export async function allowDnsOnOneNode({ plan, anyMaster }: Run): Promise<void> {
+    if (hasOneNodeForDns(plan) && !patchesCoreDns(plan)) {
         const dns = "--namespace kube-system deployment/coredns";
         const patch = `kubectl patch ${dns} --patch "$(cat)" && kubectl rollout status ${dns} --timeout 50s`;
         // The drain tells if CoreDNS does not work, and a cluster may lack it.
