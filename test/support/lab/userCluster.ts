@@ -231,7 +231,8 @@ export class UserCluster extends UpgradeCluster {
     passesVerify(): void {
         const { status, output } = this.stack.verify("--wait=120");
         assert.equal(status, 0, output);
-        assert.equal(output.match(/^\w+( +ok){4}$/gm)?.length, this.masters.length + this.workers.length, output);
+        // The fifth column is for NetworkPolicies, if the pod network enforces them.
+        assert.equal(output.match(/^\w+( +ok){4,5}$/gm)?.length, this.masters.length + this.workers.length, output);
     }
 
     /** Checks the Nodes, etcd's members, and the addresses that the load balancer and the API servers use. */
