@@ -57,12 +57,15 @@ describePart("changes that an add-on does not survive", { hosts: ["m1", "w1", "w
             /kube-flannel-ds does not survive the change: its pod crashes on m1: .*EnableNFTables/,
         ));
 
-    it("an image of CoreDNS that does not exist", () =>
+    it("an image of CoreDNS that does not exist", () => {
+        // flannel's change runs beside CoreDNS's, whose failure would leave it to the next run.
+        cluster.up();
         isTakenBack(
             cluster.kubeadmWith({ clusterConfiguration: { dns: { imageRepository: "127.0.0.1:1/none" } } }),
             /coredns does not survive the change: its pod does not become ready on \w+ \(\w*Image\w*\)/,
             1,
-        ));
+        );
+    });
 
     it("leave nothing behind when they are reverted", async () => {
         cluster.up();
