@@ -17,9 +17,13 @@ describePart("update of kubeadm-ha from its last release, with three masters", n
     it("keeps its scripts if a command of 0.5.0 runs, which accepts any state", async () => {
         const scripts = async () => (await cluster.lab.ssh("m1", "cat /usr/local/lib/kubeadm-ha/step")).stdout;
         const before = await scripts();
+        const { network } = cluster.settings;
+        // That release refuses the lab's `network.policies`, and would then find no login key.
+        cluster.change({ network: undefined });
         usePackage(cluster.stack.folder, "a673ec1a");
         const { status, stdout, stderr } = cluster.stack.command("snapshot");
         usePackage(cluster.stack.folder);
+        cluster.change({ network });
         assert.notEqual(status, 0);
         assert.match(stdout + stderr, /This host needs a newer version of kubeadm-ha/);
         assert.equal(await scripts(), before);
